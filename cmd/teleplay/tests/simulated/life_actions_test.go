@@ -324,34 +324,6 @@ func (h *household) regroup(a *adult, f *lifeFile, to any) {
 	}
 }
 
-func rate(h *household, a *adult) bool {
-	attached := h.oneIn(2)
-	one, ok := h.ownFile(a, func(f *lifeFile) bool { return f.video && f.work != 0 && attached == (f.post != nil) })
-	if !ok {
-		return false
-	}
-	age, _ := pick(h.random, []int{0, childsLimit, childsLimit + 1, 18})
-	h.say(a, "gives the work of %v the age %d", one, age)
-	h.call(a.token, "PUT", fmt.Sprintf("/api/works/%d/age", one.work), map[string]any{"min_age": age}, nil)
-	ofWork := where(h.files, func(f *lifeFile) bool { return f.exists && f.work == one.work })
-	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.work == 0 && age <= childsLimit }) {
-		// A disc image has its age from a video beside it.
-		if slices.ContainsFunc(ofWork, func(v *lifeFile) bool { return v.video && v.folder == f.folder }) && isDiscImage(f) {
-			f.tooOldSince, f.byHand = 0, true
-		}
-	}
-	for _, f := range ofWork {
-		f.unchecked = false
-		f.rated = !f.isRenamed() && !f.corrected && f.isMain() && f.isLive()
-		if age <= childsLimit {
-			f.tooOldSince, f.byHand = 0, true
-		} else if f.doubtful = true; (f.video || f.poster > 0) && f.isLive() && f.tooOldSince == 0 {
-			f.tooOldSince = h.step
-		}
-	}
-	return true
-}
-
 // deletePost is what an administrator of the channel can do by mistake. The node mostly loses its cache then, so that it notices.
 func deletePost(h *household, a *adult) bool {
 	f, ok := h.ownFile(a, func(f *lifeFile) bool { return !f.postLost && f.post == nil })

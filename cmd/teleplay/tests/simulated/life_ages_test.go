@@ -1,6 +1,7 @@
 package simulated_test
 
 import (
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -26,6 +27,7 @@ type lifeAge struct {
 	rated       bool // a person has set the age of its work, under the name that its post or original gives it
 	unchecked   bool // an edit has brought it, and the child would see no new post there, or did not see the old one
 	corrected   bool // a person has said to which work it belongs
+	withheld    bool // a restore may have undone a new name or a correction that had taken its rating away
 }
 
 // isChildsFolder is also true for a folder whose share has ended.
@@ -47,7 +49,7 @@ func (h *household) forChild(f *lifeFile) verdict {
 		return mayOpen
 	case !h.sees(h.adults[childsParent], f), f.tooOldSince > 0, f.unreadable, f.unchecked, !inFolders && !f.nearMild && !f.byHand:
 		return mustNotOpen
-	case isPlain && ((inFolders && !mayAwaitItsFilm(f)) || (f.described && !f.attached)):
+	case isPlain && ((inFolders && !mayAwaitItsFilm(f)) || (f.described && !f.attached && !f.withheld)):
 		return mustOpen
 	}
 	return mayOpen
@@ -111,5 +113,46 @@ func (m *lifeModel) concludeAges() {
 		f.doubtful = slices.ContainsFunc(m.files, func(other *lifeFile) bool {
 			return other.doubtful && (other == f || (f.work != 0 && f.work == other.work))
 		})
+	}
+}
+
+func rate(h *household, a *adult) bool {
+	attached := h.oneIn(2)
+	one, ok := h.ownFile(a, func(f *lifeFile) bool { return f.video && f.work != 0 && attached == (f.post != nil) })
+	if !ok {
+		return false
+	}
+	age, _ := pick(h.random, []int{0, childsLimit, childsLimit + 1, 18})
+	h.setAge(a, one, age)
+	return true
+}
+
+// approveFilm shows a film to the child by its age, in whatever folder it lies.
+func approveFilm(h *household, a *adult) bool {
+	f, ok := h.ownFile(a, (*lifeFile).isFilm)
+	if ok {
+		h.setAge(a, f, 0)
+	}
+	return ok
+}
+
+func (h *household) setAge(a *adult, one *lifeFile, age int) {
+	h.say(a, "gives the work of %v the age %d", one, age)
+	h.call(a.token, "PUT", fmt.Sprintf("/api/works/%d/age", one.work), map[string]any{"min_age": age}, nil)
+	ofWork := where(h.files, func(f *lifeFile) bool { return f.exists && f.work == one.work })
+	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.work == 0 && age <= childsLimit }) {
+		// A disc image has its age from a video beside it.
+		if slices.ContainsFunc(ofWork, func(v *lifeFile) bool { return v.video && v.folder == f.folder }) && isDiscImage(f) {
+			f.tooOldSince, f.byHand = 0, true
+		}
+	}
+	for _, f := range ofWork {
+		f.unchecked = false
+		f.rated = !f.isRenamed() && !f.corrected && f.isMain() && f.isLive()
+		if age <= childsLimit {
+			f.tooOldSince, f.byHand = 0, true
+		} else if f.doubtful = true; (f.video || f.poster > 0) && f.isLive() && f.tooOldSince == 0 {
+			f.tooOldSince = h.step
+		}
 	}
 }

@@ -18,6 +18,7 @@ func agingActions() []lifeAction {
 	return []lifeAction{
 		{3, startOldMachine, 0}, {3, losePower, 0}, {1, moveToNewMachine, 0}, {0, moveWithOlderBackup, 0}, {0, startNewMachineLate, 0},
 		{2, copyDirectory, 0}, {2, startCopy, 0}, {2, startEarlierDatabase, 0}, {1, undoTrialRestore, 0}, {1, deleteNewestBackup, 0}, {1, hideList, 0},
+		{1, startOldMachineWithoutItsBot, 0}, {1, startCopyInOutage, 0}, {1, startEarlierDatabaseOffline, 0}, {1, changeKey, 0}, {2, endLinks, 0},
 		{1, switchLeaderOff, 0}, {3, removeClosedHouse, 0},
 		{2, keepInSecondHouse, 0}, {2, closeHouse, 0}, {3, inviteHouseAgain, 0}, {2, lookAtKeeps, 0},
 		{1, withoutDisk(detachChannel), 0}, {1, withoutDisk(replacePostsFile), 0},
@@ -28,7 +29,8 @@ func agingActions() []lifeAction {
 	}
 }
 
-// agingChains have seeds of the default run, which go through them early and undisturbed. All other seeds draw one.
+// agingChains have seeds that go through them early and undisturbed. All other seeds draw one. The chains with seeds above those of
+// "make test" have shorter tests in catch_up_test.go and outdated_test.go.
 func agingChains() []lifeChain {
 	storedFile := func(h *household, a *adult) bool { // what an adult uploads into a shared folder belongs to its owner
 		return focusOn(func(f *lifeFile) bool { return f.post == nil && f.inTelegram() && !f.atHome })(h, a) || uploadFilm(privateTop)(h, a)
@@ -72,6 +74,16 @@ func agingChains() []lifeChain {
 		chain("a film with a chosen poster is deleted before its better version arrives", 16, uploadFilm(privateTop), replaceChosenFilm),
 		chain("a kept film is deleted before its better version arrives", 20, uploadFilm(privateTop), replaceKeptFilm),
 		chain("the channel of a film with a chosen poster is attached again", 19, haveChannel, postedFilm, reattachChosenFilm),
+		chain("the old machine gets a film while the new one runs", 29, startNewMachineBeside),
+		chain("an earlier database with a revoked link has no internet", 28,
+			backUp, storedFile, addLink, copyDirectory, endLinks, perhaps(endShare), startEarlierDatabaseOffline),
+		chain("a copy with a revoked link cannot catch up", 31,
+			backUp, storedFile, addLink, copyDirectory, endLinks, perhaps(endShare), startCopyInOutage),
+		chain("a copy has an earlier recovery key", 32,
+			backUp, storedFile, addLink, copyDirectory, changeKey, endLinks, perhaps(endShare), perhaps(uploadHomeVideo), startCopy),
+		chain("the old machine returns with a revoked token", 33, backUp, loseMachine, startOldMachineWithoutItsBot),
+		chain("a film that the child saw by its age is deleted after the backup", 35,
+			uploadFilm(privateTop), approveFilm, backUp, trashFile, restoreOlderBackup),
 	}
 }
 

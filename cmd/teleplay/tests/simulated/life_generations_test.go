@@ -1,10 +1,7 @@
 package simulated_test
 
 import (
-	"database/sql"
-	"errors"
 	"fmt"
-	"io/fs"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -13,12 +10,13 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/internal/backup"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/ingest"
 )
 
-// These actions bring back an earlier state of the library: an old machine, a copied directory, or an earlier database.
+// These actions bring back an old machine, or change what tells its library from the present one: the pinned list and the key.
 
 // supersedeTime is how long a machine may run after its library was restored elsewhere.
 const supersedeTime = 2 * time.Minute
@@ -28,15 +26,6 @@ type oldMachine struct {
 	*simulatedNode
 	storage   *lifeChannel
 	inCluster bool
-}
-
-// dataCopy is a copy of the leader's data directory, with what was true at its time.
-type dataCopy struct {
-	data     string
-	storage  *lifeChannel
-	restores int
-	messages []sentMessage
-	hasTrash bool
 }
 
 // machineWith returns a stopped node with the leader's settings.
@@ -89,6 +78,28 @@ func startOldMachine(h *household, a *adult) bool {
 	return ok
 }
 
+// startOldMachineWithoutItsBot: only its helper bot can tell it of the restore, because the token is revoked and all nodes are off.
+func startOldMachineWithoutItsBot(h *household, a *adult) bool {
+	m, ok := h.pickOldMachine()
+	if !ok {
+		return false
+	}
+	h.say(a, "switches an old machine on, whose bot cannot log in")
+	h.whileOff(func() {
+		mainBot, helper := h.info.Bots[0], &h.info.Bots[0] // a simulated node is logged in with the first bot
+		h.control("POST", "/bots", map[string]any{"username": fmt.Sprintf("helper%d_bot", h.next()), "dc": 2, "channel_role": "none"}, helper)
+		h.setRights(h.channels[0].id, helper.ID, "admin")
+		h.control("PATCH", fmt.Sprint("/bots/", mainBot.ID), map[string]any{"revoked": true}, nil)
+		m.superseded = new(atomic.Bool)
+		m.start("TELEGRAM_BOT_TOKEN="+mainBot.Token, helpersSetting+"="+helper.Token)
+		h.wantStopped(m.simulatedNode)
+		h.control("PATCH", fmt.Sprint("/bots/", mainBot.ID), map[string]any{"revoked": false}, nil)
+		h.info.Bots[0] = mainBot
+	})
+	h.wait(joinTime)
+	return true
+}
+
 // losePower lets all machines start in any order. An old one is among them, and may find only the other nodes, but not Telegram.
 func losePower(h *household, a *adult) bool {
 	h.say(a, "has a power cut")
@@ -121,120 +132,6 @@ func losePower(h *household, a *adult) bool {
 	h.awaitCluster()
 	clear(h.opened)
 	return true
-}
-
-// copyDirectory waits for the first backup. Without the pinned list, nothing can tell a copy that it is outdated.
-func copyDirectory(h *household, a *adult) bool {
-	if h.key == nil {
-		return false
-	}
-	h.say(a, "copies the leader's data directory")
-	c := dataCopy{storage: h.channels[0], restores: h.restores, messages: slices.Clone(h.messages)}
-	c.hasTrash = slices.ContainsFunc(h.files, func(f *lifeFile) bool { return f.exists && f.trashed })
-	h.whileOff(func() { c.data = h.copyOfData() })
-	h.dataCopies = append(h.dataCopies, c)
-	return true
-}
-
-func (h *household) copyOfData() string {
-	data := filepath.Join(h.t.TempDir(), "data")
-	h.must(os.CopyFS(data, os.DirFS(h.data)))
-	return data
-}
-
-func startCopy(h *household, a *adult) bool {
-	return h.runCopy(a, "a copy of the data directory", func(c dataCopy) string { return c.data })
-}
-
-// startEarlierDatabase gives the present directory the database of a copy. Unlike in putBackDatabase, people undo that later.
-func startEarlierDatabase(h *household, a *adult) bool {
-	return h.runCopy(a, "an earlier database", func(c dataCopy) string {
-		data := h.copyOfData()
-		for _, ending := range []string{"", "-wal", "-shm"} {
-			name := config.DefaultDatabase + ending
-			h.must(os.RemoveAll(filepath.Join(data, name)))
-			if err := os.Rename(filepath.Join(c.data, name), filepath.Join(data, name)); !errors.Is(err, fs.ErrNotExist) {
-				h.must(err)
-			}
-		}
-		return data
-	})
-}
-
-// runCopy uses up a copy. It runs in the leader's place, while all nodes are off. After a restore it must stop. Otherwise it
-// catches up and raises an alarm, and noFileIsLost checks that its trash has deleted nothing.
-func (h *household) runCopy(a *adult, what string, dataOf func(dataCopy) string) bool {
-	c, ok := pick(h.random, where(h.dataCopies, func(c dataCopy) bool {
-		hasNoNewMessages := slices.Equal(c.messages, h.messages) // its bot would store their files again
-		return c.storage == h.channels[0] && (c.restores < h.restores || hasNoNewMessages)
-	}))
-	if !ok || len(h.liveFiles()) == 0 {
-		return false
-	}
-	h.dataCopies = where(h.dataCopies, func(other dataCopy) bool { return other.data != c.data })
-	h.say(a, "runs %s for a while", what)
-	h.wentBack = true
-	h.whileOff(func() {
-		n := h.machineWith(dataOf(c), h.host)
-		if c.restores < h.restores {
-			n.startOutdated()
-			h.wantStopped(n)
-			return
-		}
-		n.catchesUp = true
-		_, err := n.startAndCatchUp()
-		h.must(err)
-		token, _ := n.logIn(0)
-		h.wantAlarm(n, token, "other_database")
-		h.wantCaughtUp(n)
-		if c.hasTrash {
-			h.wait(simulatedTrashLife + 2*time.Minute)
-		}
-		n.stop()
-		for _, reader := range h.adults {
-			h.readAnnouncements(reader) // the copy does not know what people were told since
-		}
-		caughtUp, err := h.startAndCatchUp()
-		h.must(err)
-		for _, a := range where(h.adults[:], func(*adult) bool { return caughtUp }) {
-			a.token, a.user = h.logIn(a.person)
-		}
-		h.stop()
-	})
-	return backUp(h, a) // the copy may have made the newest backup
-}
-
-// startAndCatchUp does what teleplay serve does with a database that may be outdated.
-func (n *simulatedNode) startAndCatchUp() (caughtUp bool, err error) {
-	const sources = 2 // the backups at home, and the channel
-	for try := 0; ; try++ {
-		if err := n.tryStart(joinTime); try == sources || !errors.Is(err, backup.ErrBehind) {
-			return try > 0, err
-		} else if n.catchUpAfter(err) {
-			n.t.Fatal("the node has given up catching up")
-		}
-	}
-}
-
-// wantCaughtUp: a node with an earlier database has each file that was stored since, and no share that was ended.
-func (h *household) wantCaughtUp(n *simulatedNode) {
-	db, err := sql.Open("sqlite", "file:"+filepath.Join(n.data, config.DefaultDatabase)+"?mode=ro&_pragma=busy_timeout(5000)")
-	h.must(err)
-	defer db.Close()
-	has := func(query string, id int64) (found bool) {
-		h.must(db.QueryRow(`SELECT EXISTS (`+query+`)`, id).Scan(&found))
-		return found
-	}
-	for id, f := range h.folders {
-		if !f.shared && has(`SELECT 1 FROM shares WHERE folder_id = $1`, int64(id)) {
-			h.t.Errorf("the earlier database shares %v again", f)
-		}
-	}
-	for _, f := range where(h.liveFiles(), func(f *lifeFile) bool { return f.post == nil && f.inTelegram() }) {
-		if !has(`SELECT 1 FROM files WHERE file_size = $1`, f.size) {
-			h.t.Errorf("the earlier database lacks %v", f)
-		}
-	}
 }
 
 // deleteNewestBackup deletes the pinned list too, as somebody does who tidies the channel. The node must still make backups.
@@ -284,4 +181,20 @@ func hideList(h *household, a *adult) bool {
 	}
 	h.whileOff(func() { h.control("DELETE", "/faults", nil, nil) })
 	return true
+}
+
+// changeKey: people throw away the backup files of the old key.
+func changeKey(h *household, a *adult) bool {
+	if !backUp(h, a) {
+		return false
+	}
+	h.say(h.adults[0], "changes the recovery key")
+	token := h.adults[0].token
+	h.call(token, "PUT", proctest.BackupPath+"/key", map[string]any{"recovery_key": backup.NewKey(h.key.Channel).String()}, nil)
+	var status proctest.BackupView
+	if !h.comesTrue(7*time.Minute, func() bool { h.call(token, "GET", proctest.BackupPath, nil, &status); return !status.ChangingKey }) {
+		h.t.Errorf("the change of the key does not end: %+v", status)
+	}
+	h.backups = nil
+	return backUp(h, a)
 }

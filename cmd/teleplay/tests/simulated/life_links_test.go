@@ -15,6 +15,7 @@ type lifeLink struct {
 	step     int
 	original *original // its later versions take over a public link; may be nil
 	mustWork bool
+	endedAt  int // the step in which its owner has revoked it; 0 = that has not happened, or a crash may have undone it
 }
 
 func (h *household) pathIn(address string) string {
@@ -41,6 +42,42 @@ func addLink(h *household, a *adult) bool {
 	h.links = append(h.links, &lifeLink{path: h.ticketFor(a.token, f), file: f},
 		&lifeLink{path: h.pathIn(out.URL) + "?download=1", file: f, owner: f.user, step: h.step, original: f.original, mustWork: true})
 	return true
+}
+
+// endLinks revokes the public links to one file.
+func endLinks(h *household, a *adult) bool {
+	one, ok := pick(h.random, where(h.links, func(l *lifeLink) bool { return l.mustWork && l.owner == a.user && h.isInFocus(l.file) }))
+	if !ok {
+		return false
+	}
+	h.say(a, "revokes the links to %v", one.file)
+	var listed []struct {
+		ID   int32
+		File int32 `json:"file_id"`
+	}
+	h.call(a.token, "GET", "/api/links", nil, &listed)
+	for _, l := range listed {
+		if l.File == one.file.id {
+			h.call(a.token, "DELETE", fmt.Sprint("/api/links/", l.ID), nil, nil)
+		}
+	}
+	for _, l := range where(h.links, func(l *lifeLink) bool { return l.file == one.file }) {
+		if l.mustWork {
+			l.mustWork, l.endedAt = false, h.step
+		}
+	}
+	h.doubtLinks(func(l *lifeLink) bool { return l.original != nil && l.original == one.original }) // the file may have taken them over
+	return true
+}
+
+func endedLinksStayEnded(h *household) { h.wantLinksEnded(h.simulatedNode) }
+
+func (h *household) wantLinksEnded(leader *simulatedNode) {
+	for _, l := range where(h.links, func(l *lifeLink) bool { return l.endedAt > 0 }) {
+		if status, _ := leader.request("", "GET", l.path, nil); status != 404 {
+			h.t.Errorf("a revoked link to %v has the status %d", l.file, status)
+		}
+	}
 }
 
 func linkFolder(h *household, a *adult) bool {

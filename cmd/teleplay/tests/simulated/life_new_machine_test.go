@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync/atomic"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/proctest"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/recovery"
+	"github.com/teleplay/teleplay/internal/ingest"
 )
 
 // These actions move the library of a single node to a new machine. The old one then joins with its last copies.
@@ -58,13 +60,13 @@ func (h *household) moveAndNameLastCopies(a *adult, b lifeBackup, file string, w
 	})
 }
 
-// startNewMachineLate lets the old machine get a film after the restore. No backup has it.
-func startNewMachineLate(h *household, a *adult) bool {
+// restoreBeside restores the library into another data directory, and then lets the old machine get a film. No backup has it.
+func (h *household) restoreBeside(a *adult) (next string, ok bool) {
 	if h.follower != nil || !backUp(h, a) {
-		return false
+		return "", false
 	}
 	h.say(a, "restores on a new machine, but goes on with the old one")
-	b, old, next, focus := h.backups[len(h.backups)-1], h.data, h.t.TempDir(), h.focus
+	old, next, focus := h.data, h.t.TempDir(), h.focus
 	h.whileOff(func() {
 		h.data = next
 		h.emptyDatabase()
@@ -74,13 +76,50 @@ func startNewMachineLate(h *household, a *adult) bool {
 	uploadFilm(privateTop)(h, a)
 	h.focus = focus
 	h.settle()
+	return next, true
+}
+
+func startNewMachineLate(h *household, a *adult) bool {
+	next, ok := h.restoreBeside(a)
+	if !ok {
+		return false
+	}
 	h.say(a, "starts the new machine")
-	h.replaceMachine(a, b, func() {
+	h.replaceMachine(a, h.backups[len(h.backups)-1], func() {
 		h.data = next
 		_, err := h.startAndCatchUp()
 		h.must(err)
 		h.stop()
 	}, func() { proctest.WantText(h.t, h.botTexts(0), "has caught up") })
+	return true
+}
+
+// startNewMachineBeside: the old machine still runs, and must confirm no file that the new one would lack.
+func startNewMachineBeside(h *household, a *adult) bool {
+	next, ok := h.restoreBeside(a)
+	if !ok {
+		return false
+	}
+	h.say(a, "starts the new machine, and then uploads to the old one")
+	restored := h.machineWith(next, h.host.Next().Next())
+	restored.catchesUp, h.superseded = true, new(atomic.Bool)
+	_, err := restored.startAndCatchUp()
+	h.must(err)
+	before := h.channel()
+	h.addVideo(a, fmt.Sprintf("%s/IMG_%04d.mp4", a.tops[privateTop], h.next()), nil)
+	if status, output := h.runUpload(a, lifeUpload{}); status == 0 {
+		h.t.Errorf("the old machine has confirmed an upload: %s", output)
+	}
+	h.wantStopped(h.simulatedNode)
+	h.superseded = nil
+	restored.stop()
+	for post, text := range h.textsOf(h.channels[0]) { // a later restore would add the unconfirmed file, which the model does not expect
+		if before[post.ID].ID == 0 && !strings.HasPrefix(text, ingest.BackupHeading) {
+			h.control("DELETE", fmt.Sprint(h.channels[0].messages(), "/", post.ID), nil, nil)
+		}
+	}
+	h.replaceMachine(a, h.backups[len(h.backups)-1], func() { h.data = next }, func() {})
+	h.upload(a, lifeUpload{})
 	return true
 }
 

@@ -21,6 +21,7 @@ var lifePromises = []func(*household){
 	playGivesGoodBytes,
 	followerGivesTheSameBytes,
 	linksGiveOnlyTheirFiles,
+	endedLinksStayEnded,
 	noEntryIsLost,
 	flatListsShowNothingHidden,
 	stremioOffersTheSeenFilmsAndNothingElse,

@@ -210,6 +210,17 @@ func (h *household) goBack(b lifeBackup, quiet bool, bringBack func(atLoss)) {
 	}
 	h.restoring = 0
 	h.checkNoSecondFiles(before)
+	{ // PROBE
+		had := map[*content]int{}
+		for _, f := range before.files {
+			had[f.content]++
+		}
+		for _, f := range h.liveFiles() {
+			if n := len(where(h.liveFiles(), func(o *lifeFile) bool { return o.content == f.content && o.user == f.user })); n > 1 && n > had[f.content] && had[f.content] > 0 {
+				fmt.Fprintf(h.t.Output(), "PROBE twice %v missing %v had %d now %d\n", f, f.missing, had[f.content], n)
+			}
+		}
+	}
 	if quiet {
 		h.checkNoNewAccess(before)
 	}
@@ -273,6 +284,7 @@ func (h *household) adoptRestored(since int, quiet bool) {
 		f.postLost = f.postLost || (!f.exists && f.post == nil)
 		f.atHome, f.failed, f.rated = f.isLive() && (f.isLastCopy() || (f.atHome && f.keptAt < since)), false, false
 		f.unchecked = f.unchecked && h.isChildsFolder(f.folder) && f.post == nil
+		f.withheld = f.withheld || f.corrected || len(f.given) > 0
 		f.exists = false // ids are given out again
 		if !quiet && f.tooOldSince >= since {
 			f.tooOldSince = 0
@@ -287,6 +299,9 @@ func (h *household) adoptRestored(since int, quiet bool) {
 	h.forgetEntries(since)
 	h.forgetLanguages(since)
 	h.doubtLinks(func(l *lifeLink) bool { return l.step >= since })
+	for _, l := range where(h.links, func(l *lifeLink) bool { return !quiet && l.endedAt >= since }) {
+		l.endedAt = 0
+	}
 	clear(h.opened)
 	h.goBackTo(since)
 	h.observe()
