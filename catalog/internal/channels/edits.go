@@ -73,14 +73,16 @@ func (w *writer) reaches(f teleplay.File) (bool, error) {
 }
 
 // mayReplace reports whether the channel may give a file other bytes. Those of a kept file may be its last copy.
-func (w *writer) mayReplace(f teleplay.File) (bool, error) {
+func (w *writer) mayReplace(f teleplay.File) (bool, error) { return w.mayChange(f, keeps.Kept) }
+
+func (w *writer) mayChange(f teleplay.File, keptAmong func(*store.Tx, []int32) (map[int32]bool, error)) (bool, error) {
 	if reaches, err := w.reaches(f); err != nil || !reaches {
 		return false, err
 	}
 	if published, err := w.isPublished(f); err != nil || published {
 		return false, err
 	}
-	kept, err := keeps.Kept(w.t, []int32{f.ID})
+	kept, err := keptAmong(w.t, []int32{f.ID})
 	return !kept[f.ID], err
 }
 

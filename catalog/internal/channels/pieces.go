@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/catalog/internal/chat"
+	"github.com/teleplay/teleplay/catalog/internal/keeps"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/pieces"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -120,7 +121,7 @@ func (w *writer) unmix(f teleplay.File, waiting []teleplay.File) (done bool, _ e
 	if mixed, err := chat.IsMixed(w.t, f, waiting); err != nil || !mixed {
 		return false, err
 	}
-	if may, err := w.mayReplace(f); err != nil || !may {
+	if may, err := w.mayChange(f, keeps.KnownKept); err != nil || !may { // the pieces stay in the library
 		return false, err
 	}
 	return true, chat.Unmix(w.t, f)

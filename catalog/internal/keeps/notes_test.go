@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
@@ -102,6 +103,27 @@ func TestAfterARestoreEachFileCountsAsKeptUntilAllHaveReported(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A scan after a restore finds two old pieces that were posted again, and then another version with the same name.
+func TestAnAbsentMachineLeavesNoFilmMixedOfTwoVersions(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		channel := tc.AttachChannel(t)
+		leadOn(t, tc.DB, twoHouses)
+		tc.RestoreItself(t)
+		leadOn(t, tc.DB, town)
+		channel.Part = tc.Channels
+		piece := func(id int32, name string, size int64) attach.Post {
+			p := catalogtest.ChannelPost(id, name, size)
+			p.Media.Document, p.File.Document = int64(id), int64(id)
+			return p
+		}
+		channel.Post(piece(1, "a.mkv.003", 500), piece(2, "a.mkv.002", 9000),
+			piece(3, "a.mkv.001", 9000), piece(4, "a.mkv.002", 9000), piece(5, "a.mkv.003", 400))
+		for i, s := range channel.Want("a.mkv", "a.mkv.002", "a.mkv.003")[0].Segments {
+			check.Equal(t, s.Document, int64(3+i))
+		}
+	})
 }
 
 func TestNotesInBackups(t *testing.T) { catalogtest.Run(t, testNotesInBackups) }
