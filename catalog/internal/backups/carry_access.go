@@ -15,8 +15,10 @@ const (
 	shareAccess    = `'share ' || folder_id || ' ' || coalesce(member_id, 0)`
 	sharedWithAll  = `'share ' || folder_id || ' 0'`
 	childAccess    = `'child ' || folder_id || ' ' || profile_id`
+	channelAccess  = `'channel ' || channel`
 	allAccess      = `SELECT ` + linkAccess + ` AS name FROM links UNION SELECT ` + passwordAccess + ` FROM app_passwords WHERE revoked_at IS NULL
-		UNION SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + childAccess + ` FROM profile_folders`
+		UNION SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + childAccess + ` FROM profile_folders
+		UNION SELECT ` + channelAccess + ` FROM attached_channels WHERE NOT detached`
 )
 
 // laterTables are the temporary tables with the rows of the later library, and the queries for these.
@@ -68,6 +70,8 @@ var endings = []string{
 	`UPDATE files SET age_basis = '' FROM later_closed WHERE file = id AND basis = '' AND ` + store.OpensToChild + `
 		RETURNING 'the approval of ' || quote(file_name) || ' for children'`,
 	`UPDATE files SET unapproved = true FROM later_closed WHERE file = id AND doubtful`,
+	`UPDATE attached_channels SET detached = true WHERE NOT detached AND ` + channelAccess + ` NOT IN later_access
+		RETURNING 'the attached channel ' || quote(title)`,
 	`UPDATE users SET pin_hash = pin FROM later_users WHERE person = telegram_id AND pin NOT IN ('', pin_hash)`,
 	`DELETE FROM join_requests WHERE state = 'allowed' AND (telegram_id IN (SELECT telegram_id FROM later_requests WHERE state = 'refused')
 		OR telegram_id IN (SELECT person FROM later_users WHERE standing = 'unlisted' EXCEPT SELECT telegram_id FROM later_requests))

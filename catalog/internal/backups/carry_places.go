@@ -52,9 +52,13 @@ func (h *hider) isNews(later, own time.Time) bool {
 	return !later.Before(own) || !own.Before(h.restoredAt)
 }
 
-// isPurged is for a file that the other catalog lacks. It reports whether that has had the file, and has deleted its post.
-func (h *hider) isPurged(f teleplay.File) bool {
-	return !f.Missing.IsZero() && !f.Address.Attached && f.Created.Before(h.backedUpAt)
+// isPurged is for a file that the other catalog lacks. It reports whether that has had the file, and has deleted it for good.
+func (h *hider) isPurged(f teleplay.File) (bool, error) {
+	if at := f.Address; at.Attached {
+		h.from.ResetTimeout()
+		return h.from.Exists(`SELECT 1 FROM attached_posts WHERE channel = $1 AND message = $2 AND number = $3`, at.Channel, at.Message, f.Message)
+	}
+	return !f.Missing.IsZero() && f.Created.Before(h.backedUpAt), nil
 }
 
 func (h *hider) hideFolders() error {
@@ -99,9 +103,13 @@ func (h *hider) hideFiles() error {
 	}
 	for _, f := range own.files {
 		l := later.byID[cmp.Or(later.byID[f.ID].ID, later.byPost[f.Message])] // a recovered file may have another id
-		if l.ID == 0 && later.library == own.library && h.isPurged(f) {
-			l = f
-			l.Deleted = h.restoredAt
+		if l.ID == 0 && later.library == own.library {
+			if isPurged, err := h.isPurged(f); err != nil {
+				return err
+			} else if isPurged {
+				l = f
+				l.Deleted = h.restoredAt
+			}
 		}
 		if _, isUnrated := slices.BinarySearch(unrated, l.ID); isUnrated && l.Size == f.Size {
 			if err := h.withholdRating(f, l); err != nil {

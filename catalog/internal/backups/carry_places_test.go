@@ -135,3 +135,40 @@ func TestARestoreGivesNoFilmTheRatingOfAnother(t *testing.T) {
 		l.Sees(stays, film)
 	}))
 }
+
+func TestARestoreSharesNoRemovedFileOfAChannel(t *testing.T) {
+	for name, want := range map[string][]string{"detached": nil, "purged": {"stays"}, "lost by an earlier restore": {"goes", "stays"}} {
+		t.Run(name, func(t *testing.T) {
+			catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+				ctx := t.Context()
+				check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
+				shared := tc.NewFolder(t, tc.A, "Family", 0)
+				tc.Share(t, tc.A, shared, teleplay.Share{Member: tc.B})
+				without, channel := tc.RestoredCopy(t), tc.AttachChannel(t)
+				check.Must(tc.ChangeFolder(ctx, tc.A, channel.Folder, teleplay.FolderChange{Parent: &shared}))(t)
+				channel.Post(catalogtest.ChannelPost(1, "goes", 5), catalogtest.ChannelPost(2, "stays", 6))
+				restored := tc.RestoredCopy(t)
+
+				tc.Clock.Advance(time.Hour)
+				tc.Share(t, tc.A, shared)
+				tc.Share(t, tc.A, shared, teleplay.Share{Member: tc.B}) // an urgent change
+				switch name {
+				case "detached":
+					channel.Detach()
+				case "purged":
+					check.OK(t, tc.PurgeFile(ctx, tc.A, channel.Want("goes", "stays")[0].ID))
+				}
+				later := tc.RestoredCopy(t)
+				if len(want) == 2 {
+					keepEnded(t, without, later)
+					later = without
+				}
+				keepEnded(t, restored, later)
+				check.Must(restored.KeepOutOfSight(ctx, later.DB))(t)
+				check.OK(t, restored.Channels.RemoveDetached(ctx, catalogtest.ForeignChannel))
+				seen := catalogtest.FileNames(check.Must(restored.Files(ctx, tc.B, teleplay.FileQuery{}))(t).Files)
+				check.Equal(t, slices.Sorted(slices.Values(seen)), want)
+			})
+		})
+	}
+}
