@@ -82,6 +82,9 @@ func agingChains() []lifeChain {
 		chain("a copy has an earlier recovery key", 32,
 			backUp, storedFile, addLink, copyDirectory, changeKey, endLinks, perhaps(endShare), perhaps(uploadHomeVideo), startCopy),
 		chain("the old machine returns with a revoked token", 33, backUp, loseMachine, startOldMachineWithoutItsBot),
+		chain("a channel is detached after the backup", 37, haveChannel, postedFilm, shareWithMember, backUp, detachChannel, restoreOlderBackup),
+		chain("a shared film of a channel is deleted after the backup", 39,
+			haveChannel, postedFilm, shareWithMember, backUp, deleteForGood, restoreOlderBackup),
 		chain("a film that the child saw by its age is deleted after the backup", 35,
 			uploadFilm(privateTop), approveFilm, backUp, trashFile, restoreOlderBackup),
 	}

@@ -1,6 +1,7 @@
 package simulated_test
 
 import (
+	"cmp"
 	"fmt"
 	"net/netip"
 	"os"
@@ -139,22 +140,29 @@ func deleteNewestBackup(h *household, a *adult) bool {
 	if !backUp(h, a) {
 		return false
 	}
-	newest := func(heading string) (id int32) {
+	newest := func(heading string) (id int32, made time.Time) { // a new backup may be in an old post
 		for post, text := range h.textsOf(h.channels[0]) {
-			if strings.HasPrefix(text, heading) {
-				id = max(id, post.ID)
+			_, date, _ := strings.Cut(text, "Made: ")
+			if at, _ := time.Parse(time.RFC3339Nano, date); strings.HasPrefix(text, heading) && cmp.Or(at.Compare(made), int(post.ID-id)) > 0 {
+				id, made = post.ID, at
 			}
 		}
-		return id
+		return id, made
 	}
 	h.say(a, "deletes the newest backup and the pinned list")
-	deleted := newest(ingest.BackupHeading)
+	var deleted time.Time
 	h.whileOff(func() {
-		for _, id := range []int32{deleted, newest(ingest.BackupListHeading)} {
+		for _, heading := range []string{ingest.BackupListHeading, ingest.BackupHeading} {
+			var id int32
+			id, deleted = newest(heading)
 			h.control("DELETE", fmt.Sprint(h.channels[0].messages(), "/", id), nil, nil)
 		}
 	})
-	if !h.comesTrue(7*time.Minute, func() bool { return newest(ingest.BackupHeading) > deleted && newest(ingest.BackupListHeading) != 0 }) {
+	if !h.comesTrue(7*time.Minute, func() bool {
+		_, made := newest(ingest.BackupHeading)
+		list, _ := newest(ingest.BackupListHeading)
+		return made.After(deleted) && list != 0
+	}) {
 		h.t.Error("the node does not replace the deleted backup and the list")
 	}
 	h.wait(settleTime)

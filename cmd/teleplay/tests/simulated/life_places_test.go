@@ -54,7 +54,13 @@ func noPlaceIsLost(h *household) {
 }
 
 func (m *lifeModel) placeOf(a *adult, f *lifeFile) lifePlace {
-	return m.places[lifePlaceKey{a.person, f.item}].in(f)
+	place := m.places[lifePlaceKey{a.person, f.item}]
+	if f.length == 0 { // the other versions tell what a clip is
+		for _, version := range where(m.files, func(o *lifeFile) bool { return o.item == f.item && !o.clip }) {
+			place = place.in(version)
+		}
+	}
+	return place.in(f)
 }
 
 func (m *lifeModel) setPlace(a *adult, f *lifeFile, start int, watched bool) {
