@@ -21,9 +21,13 @@ const (
 		UNION SELECT ` + channelAccess + ` FROM attached_channels WHERE NOT detached`
 )
 
+// formerStorage has the access of the earlier storage channels. A move ends their attachment, but takes their files along.
+const formerStorage = `SELECT ` + channelAccess + ` FROM (SELECT channel FROM bound_to UNION SELECT channel FROM later_channels)
+	WHERE channel <> ` + store.CurrentChannel
+
 // laterTables are the temporary tables with the rows of the later library, and the queries for these.
 var laterTables = map[string]string{
-	"later_access":   allAccess + ` UNION SELECT name FROM lost_access`,
+	"later_access":   allAccess + ` UNION SELECT name FROM lost_access UNION ` + formerStorage,
 	"later_links":    `SELECT token_hash AS link, password_hash AS password, expires_at AS until, with_location AS location FROM links`,
 	"later_adders":   `SELECT name FROM lost_access EXCEPT SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + shareAccess + ` FROM shares WHERE can_add`,
 	"later_profiles": `SELECT id AS profile, max_age AS age FROM profiles`,
@@ -67,7 +71,7 @@ var endings = []string{
 	`UPDATE files SET min_age = age FROM later_ages
 		WHERE file = id AND EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(min_age, 0) AND max_age < age)
 		RETURNING 'the lower age of ' || quote(file_name)`,
-	`UPDATE files SET age_basis = '' FROM later_closed WHERE file = id AND basis = '' AND ` + store.OpensToChild + `
+	`UPDATE files SET age_basis = '', rating_withheld = true FROM later_closed WHERE file = id AND basis = '' AND ` + store.OpensToChild + `
 		RETURNING 'the approval of ' || quote(file_name) || ' for children'`,
 	`UPDATE files SET unapproved = true FROM later_closed WHERE file = id AND doubtful`,
 	`UPDATE attached_channels SET detached = true WHERE NOT detached AND ` + channelAccess + ` NOT IN later_access

@@ -227,7 +227,7 @@ func (c *carrier) hideUnapproved() error {
 // updatePosts is for a file that both catalogs have. If it was sent again after the backup, it gets these posts.
 func (c *carrier) updatePosts(own, f teleplay.File, lacking []teleplay.Segment) error {
 	sameKey := func(a, b teleplay.Segment) bool { return a.Key() == b.Key() }
-	if own.Missing.IsZero() || slices.EqualFunc(own.Posts(), f.Posts(), sameKey) || !f.Updated.After(own.Updated) {
+	if own.Missing.IsZero() || slices.EqualFunc(own.Posts(), f.Posts(), sameKey) || f.Updated.Before(own.Updated) { // KeepOutOfSight may have made them equal
 		return nil
 	}
 	// Without a hash, the new posts have become a second file.

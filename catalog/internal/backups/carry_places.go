@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -53,12 +54,15 @@ func (h *hider) isNews(later, own time.Time) bool {
 }
 
 // isPurged is for a file that the other catalog lacks. It reports whether that has had the file, and has deleted it for good.
-func (h *hider) isPurged(f teleplay.File) (bool, error) {
-	if at := f.Address; at.Attached {
-		h.from.ResetTimeout()
+func (h *hider) isPurged(f teleplay.File, later posts.Storage) (bool, error) {
+	h.from.ResetTimeout()
+	switch at := later.Locate(f.Message, f.Address); {
+	case f.Address.Attached && (at.Channel == later.Current() || !later.Has(at.Channel)):
 		return h.from.Exists(`SELECT 1 FROM attached_posts WHERE channel = $1 AND message = $2 AND number = $3`, at.Channel, at.Message, f.Message)
+	case f.Missing.IsZero() && at.Channel == later.Current(): // the post may still wait for its deletion
+		return h.from.Exists(`SELECT 1 FROM channel_deletes WHERE message = $1`, at.Message)
 	}
-	return !f.Missing.IsZero() && f.Created.Before(h.backedUpAt), nil
+	return f.Created.Before(h.backedUpAt), nil // its post is gone, or a move has left it behind
 }
 
 func (h *hider) hideFolders() error {
@@ -97,22 +101,22 @@ func (h *hider) hideFolder(own, later teleplay.Folder) error {
 func (h *hider) hideFiles() error {
 	later, laterErr := readFileSet(h.from)
 	own, err := readFileSet(h.to)
-	unrated, unratedErr := store.List(h.from, store.ScanID, `SELECT id FROM files WHERE `+hasLostItsRating+` ORDER BY id`)
-	if err := errors.Join(laterErr, unratedErr, err); err != nil {
+	ages, agesErr := readLaterAges(h.from)
+	if err := errors.Join(laterErr, agesErr, err); err != nil {
 		return err
 	}
 	for _, f := range own.files {
 		l := later.byID[cmp.Or(later.byID[f.ID].ID, later.byPost[f.Message])] // a recovered file may have another id
 		if l.ID == 0 && later.library == own.library {
-			if isPurged, err := h.isPurged(f); err != nil {
+			if isPurged, err := h.isPurged(f, later.storage); err != nil {
 				return err
 			} else if isPurged {
 				l = f
 				l.Deleted = h.restoredAt
 			}
 		}
-		if _, isUnrated := slices.BinarySearch(unrated, l.ID); isUnrated && l.Size == f.Size {
-			if err := h.withholdRating(f, l); err != nil {
+		if age, hides := ages[l.ID]; hides && l.Size == f.Size && !f.Updated.Before(h.restoredAt) {
+			if err := h.keepAge(f, age); err != nil {
 				return err
 			}
 		}
@@ -125,26 +129,6 @@ func (h *hider) hideFiles() error {
 		}
 	}
 	return nil
-}
-
-// hasLostItsRating is an SQL condition: a video has an age that would show it to a child, but nothing says that the age is meant for it.
-const hasLostItsRating = `file_type = 'video' AND deleted_at IS NULL AND NOT was_attached AND age_basis = ''
-	AND min_age <= (SELECT max(max_age) FROM profiles)`
-
-// withholdRating is for a video with hasLostItsRating. If the restore has undone its new name or its correction, the rating
-// of its earlier film would describe it again.
-func (h *hider) withholdRating(own, later teleplay.File) error {
-	const identity = `file_name || coalesce(correction || coalesce(work_id, 0), '')`
-	var chosen string
-	if err := h.from.Row(`SELECT CASE WHEN rating_withheld THEN '' ELSE `+identity+` END FROM files WHERE id = $1`, later.ID).Scan(&chosen); err != nil {
-		return err
-	}
-	n, err := h.to.Exec(`UPDATE files SET rating_withheld = true, age_basis = ''
-		WHERE id = $1 AND NOT rating_withheld AND age_basis <> 'person' AND `+identity+` <> $2`, own.ID, chosen)
-	if n > 0 {
-		h.ended = append(h.ended, fmt.Sprintf("the age rating of '%s'", own.Name))
-	}
-	return err
 }
 
 func (h *hider) hideFile(own, later teleplay.File) error {

@@ -80,6 +80,7 @@ func TestARestoreShowsAChildNothingThatWasTakenFromIt(t *testing.T) {
 	for name, take := range map[string]func(*catalogtest.Library){
 		"trashed":       trash,
 		"purged":        func(l *catalogtest.Library) { trash(l); l.Purge(film) },
+		"post waits":    func(l *catalogtest.Library) { l.Purge(film) },
 		"age withdrawn": func(l *catalogtest.Library) { l.SetAge(film, nil) },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -125,8 +126,7 @@ func TestARestoreGivesNoFilmTheRatingOfAnother(t *testing.T) {
 		check.Must(l.Corrections.Correct(ctx, l.A, works.Correction{Files: []int32{l.Added[film].ID}, NoWork: true}))(t)
 		l.Sees(stays)
 		later := l.RestoredCopy(t)
-		keepEnded(t, restored, later)
-		check.Equal(t, check.Must(restored.KeepOutOfSight(ctx, later.DB))(t), []string{"the age rating of 'Toon (2011).mkv'"})
+		check.Equal(t, slices.Contains(keepEnded(t, restored, later), "the approval of 'Toon (2011).mkv' for children"), true)
 		check.OK(t, l.Overwrite(ctx, restored))
 		l.DropCaches()
 		l.Add("Toon (2011)/movie.nfo=G") // the leader reads the film's rating again
@@ -171,4 +171,14 @@ func TestARestoreSharesNoRemovedFileOfAChannel(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestARestoreDetachesNoChannelThatTheLibraryHasMovedFrom(t *testing.T) {
+	catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		check.OK(t, tc.Bind(t.Context(), 7000001, catalogtest.ForeignChannel, nil))
+		tc.AttachChannel(t).Post(catalogtest.ChannelPost(1, "film", 5))
+		restored := tc.RestoredCopy(t)
+		check.OK(t, tc.SwitchChannel(t.Context(), -1001700000002))
+		check.Equal(t, keepEnded(t, restored, tc.RestoredCopy(t)), nil)
+	})
 }

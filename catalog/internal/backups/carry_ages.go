@@ -1,0 +1,34 @@
+package backups
+
+import (
+	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
+
+// A restored library reads the ratings again, and may find a milder one than a later state of it has had. KeepAccessEnded
+// prevents that for the files of the backup. This file does it for those that have come back from their posts.
+
+// laterAge is how the other catalog hides a file from a child.
+type laterAge struct {
+	age     int
+	unrated bool // nothing says any more that the age is meant for the file
+}
+
+func readLaterAges(t *store.Tx) (map[int32]laterAge, error) {
+	ages := map[int32]laterAge{}
+	_, err := store.List(t, func(s store.Scanner) (id int32, err error) {
+		var a laterAge
+		err = s.Scan(&id, &a.age, &a.unrated)
+		ages[id] = a
+		return id, err
+	}, `SELECT id, min_age, age_basis = '' AND file_type = 'video' FROM files
+		WHERE min_age > (SELECT min(max_age) FROM profiles) OR age_basis = '' AND min_age <= (SELECT max(max_age) FROM profiles)`)
+	return ages, err
+}
+
+func (h *hider) keepAge(own teleplay.File, later laterAge) error {
+	h.to.ResetTimeout()
+	_, err := h.to.Exec(`UPDATE files SET min_age = max(coalesce(min_age, 0), $2), rating_withheld = rating_withheld OR $3
+		WHERE id = $1 AND age_basis = ''`, own.ID, later.age, later.unrated)
+	return err
+}
