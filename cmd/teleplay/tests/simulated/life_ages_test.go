@@ -27,7 +27,8 @@ type lifeAge struct {
 	rated       bool // a person has set the age of its work, under the name that its post or original gives it
 	unchecked   bool // an edit has brought it, and the child would see no new post there, or did not see the old one
 	corrected   bool // a person has said to which work it belongs
-	withheld    bool // a restore may have undone a new name or a correction that had taken its rating away
+	lostRating  bool // it has once stopped being described
+	withheld    bool // a restore may have undone what had taken its rating away
 }
 
 // isChildsFolder is also true for a folder whose share has ended.
@@ -84,6 +85,7 @@ func mayAwaitItsFilm(f *lifeFile) bool { return f.nearMild && strings.Contains(f
 // concludeAges applies the NFO files and the ages that people have set to the files as they lie now.
 func (m *lifeModel) concludeAges() {
 	files := m.liveFiles()
+	wereDescribed := where(files, func(f *lifeFile) bool { return f.described })
 	for _, f := range files {
 		f.described, f.nearMild, f.unreadable = false, false, false
 		for _, other := range files {
@@ -108,6 +110,9 @@ func (m *lifeModel) concludeAges() {
 				f.tooOldSince = m.step
 			}
 		}
+	}
+	for _, f := range wereDescribed {
+		f.lostRating = f.lostRating || !f.described
 	}
 	for _, f := range files {
 		f.doubtful = slices.ContainsFunc(m.files, func(other *lifeFile) bool {

@@ -34,6 +34,8 @@ func lifeChains() []lifeChain {
 			uploadChildsFilm, storedFilm, addLink, renameFile, improveOriginal, uploadAgain),
 		chain("the age in a post only hides, and outlasts its caption", 3,
 			attachChannel, postedFilm, postAge(0), giveToChild, postAge(18), editCaption, renameFile, backUp, loseMachine),
+		chain("a film that is newer than the backup has lost its NFO file", 1,
+			uploadFilm(privateTop), backUp, uploadAdultsFilm, trashNFO, restoreOlderBackup),
 		chain("an episode is announced once, despite a crash and a restore", 1,
 			uploadSharedSeries, uploadEpisode, backUp, crash, awaitNews, wantNews(1, 1), restoreOlderBackup, awaitNews, wantNews(1, 1)),
 		chain("a share ends before its episode is announced", 1,
@@ -139,4 +141,14 @@ func keepOnFollower(h *household, a *adult) bool {
 		}
 	}
 	return h.focus != nil
+}
+
+// uploadAdultsFilm adds a film to the child's folder, which its NFO file hides. That comes into focus.
+func uploadAdultsFilm(h *household, a *adult) bool {
+	title := &lifeTitle{name: "Harbourzy (1951)", age: 18, rating: "<mpaa>DE:FSK 18</mpaa>"}
+	h.addVideo(a, path.Join(a.tops[2], title.name, title.name+".mkv"), title)
+	h.addNFO(a, path.Join(a.tops[2], title.name), title)
+	h.upload(a, lifeUpload{})
+	h.focus = a.originals[len(a.originals)-1].file
+	return true
 }

@@ -166,6 +166,8 @@ func (h *household) mayArrive(f *lifeFile, at lifeSpot) bool {
 	switch was := f.spot.value; {
 	case h.isUnknownToBackup(&f.spot): // the restore's own checks say who may see it
 		return true
+	case h.restoring != 0 && h.folders[at.folder].name == teleplay.RecoveredFolder && h.folders[was.folder].name == "":
+		return f.postedIn != nil // the restore has detached its channel again, and its folder for last copies is a new one
 	case f.postedIn != nil:
 		isWaiting := was == nowhere || h.restoring != 0 || h.folders[was.folder].name == teleplay.RecoveredFolder
 		return (isWaiting && (f.piece || at == h.inside(f.postedIn.channel.folder, 0))) || h.isSentToBot(f, at)
@@ -212,15 +214,32 @@ func (h *household) goBackTo(step int) {
 		if was := f.spot.before(step); f.spot.value == nowhere && was != nowhere {
 			f.spot.allow(trashOf(was.user)) // so that those who saw it do not see it again
 		}
+		allowEarlierOwners(&f.spot)
 		if f.spot.goBack(step); f.atHome {
 			f.spot.others = where(f.spot.others, func(s lifeSpot) bool { return s != nowhere })
 		}
 	}
 	for _, w := range h.expectedFolders {
+		allowEarlierOwners(&w.spot)
 		w.spot.goBack(step)
 		w.shared.goBack(step)
 	}
 	for _, c := range h.channels {
 		c.attached.goBack(step)
+	}
+}
+
+// allowEarlierOwners: what was given away has left the folders that its earlier owner shows to others. So a restore gives it
+// back outside of them.
+func allowEarlierOwners(e *expected[lifeSpot]) {
+	for _, past := range where(e.history, func(past datedValue[lifeSpot]) bool { return past.value != nowhere }) {
+		if slices.ContainsFunc(e.history, func(other datedValue[lifeSpot]) bool {
+			return other.value != nowhere && other.value.user != past.value.user
+		}) {
+			e.allow(lifeSpot{user: past.value.user})
+			if e.value.trashed || e.value == nowhere {
+				e.allow(trashOf(past.value.user))
+			}
+		}
 	}
 }

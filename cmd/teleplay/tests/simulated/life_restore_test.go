@@ -284,7 +284,7 @@ func (h *household) adoptRestored(since int, quiet bool) {
 		f.postLost = f.postLost || (!f.exists && f.post == nil)
 		f.atHome, f.failed, f.rated = f.isLive() && (f.isLastCopy() || (f.atHome && f.keptAt < since)), false, false
 		f.unchecked = f.unchecked && h.isChildsFolder(f.folder) && f.post == nil
-		f.withheld = f.withheld || f.corrected || len(f.given) > 0
+		f.withheld = f.withheld || f.lostRating || !f.described
 		f.exists = false // ids are given out again
 		if !quiet && f.tooOldSince >= since {
 			f.tooOldSince = 0
