@@ -116,7 +116,8 @@ func (m *lifeModel) concludeAges() {
 	}
 	for _, f := range files {
 		f.doubtful = slices.ContainsFunc(m.files, func(other *lifeFile) bool {
-			return other.doubtful && (other == f || (f.work != 0 && f.work == other.work))
+			hasLeftItsAge := !other.exists && f.title != nil && f.title == other.title // that waits by name for the next version
+			return other.doubtful && (other == f || hasLeftItsAge || (f.work != 0 && f.work == other.work))
 		})
 	}
 }

@@ -159,7 +159,7 @@ func (h *household) detach(a *adult, c *lifeChannel) {
 		}
 		switch f.unchecked = false; {
 		case f.isLastCopy(), f.atHome && f.user != a.user:
-		case f.inTelegram() && (f.user == a.user || !h.hasKept):
+		case f.inTelegram() && (f.user == a.user || !h.mayBeKept()):
 			f.spot.set(nowhere)
 		default: // it stays if a cache has all of it
 			f.spot.allow(nowhere)

@@ -85,9 +85,7 @@ func (h *household) checkEdit(c *lifeChannel, old, f *lifeFile) {
 	if f.id == old.id && slices.Contains(h.unreported, old) {
 		h.t.Errorf("%v has replaced %v, which a closed house keeps", f, old)
 	}
-	// After a restore, any file may be on a machine of the cluster that has not reported since.
-	mayBeKept := h.hasKept || (h.followerOff && h.wentBack) || slices.ContainsFunc(h.oldMachines, func(m oldMachine) bool { return m.inCluster })
-	if f.id != old.id && !mayBeKept && len(h.folderLinks) == 0 && old.user == c.owner.user {
+	if f.id != old.id && !h.mayBeKept() && len(h.folderLinks) == 0 && old.user == c.owner.user {
 		h.t.Errorf("%v has not got the id of %v", f, old)
 	}
 	for folder, link := range h.folderLinks {
@@ -151,3 +149,10 @@ func repostPiece(h *household, a *adult) bool {
 }
 
 func (f *lifeFile) isJoined() bool { return f.post != nil && f.piecesName != "" }
+
+// mayBeKept reports whether the node cannot rule out that a machine keeps a file. After a restore, any file may be on a
+// noted machine that has not reported since.
+func (h *household) mayBeKept() bool {
+	isNoted := func(m oldMachine) bool { return m.inCluster || m.wasTrial }
+	return h.hasKept || (h.followerOff && h.wentBack) || slices.ContainsFunc(h.oldMachines, isNoted)
+}

@@ -27,6 +27,7 @@ type oldMachine struct {
 	*simulatedNode
 	storage   *lifeChannel
 	inCluster bool
+	wasTrial  bool // its restore was undone
 }
 
 // machineWith returns a stopped node with the leader's settings.
@@ -40,7 +41,7 @@ func (h *household) machineWith(data string, host netip.Addr) *simulatedNode {
 
 // putMachineAside is for a stopped leader whose library is about to be restored on another machine.
 func (h *household) putMachineAside() {
-	m := oldMachine{h.machineWith(h.data, h.host.Next().Next()), h.channels[0], h.follower != nil}
+	m := oldMachine{simulatedNode: h.machineWith(h.data, h.host.Next().Next()), storage: h.channels[0], inCluster: h.follower != nil}
 	if m.inCluster {
 		m.env = append(m.env, clusterSettings(m.host, h.host, h.follower.host)...)
 	}

@@ -137,7 +137,8 @@ func undoTrialRestore(h *household, a *adult) bool {
 		h.restoreFile("")
 		h.putMachineAside()
 		h.data = own
-		laptop := h.oldMachines[len(h.oldMachines)-1]
+		laptop := &h.oldMachines[len(h.oldMachines)-1]
+		laptop.wasTrial = true
 		laptop.start()
 		h.wait(joinTime)
 		laptop.stop()

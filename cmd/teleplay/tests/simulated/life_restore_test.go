@@ -210,17 +210,6 @@ func (h *household) goBack(b lifeBackup, quiet bool, bringBack func(atLoss)) {
 	}
 	h.restoring = 0
 	h.checkNoSecondFiles(before)
-	{ // PROBE
-		had := map[*content]int{}
-		for _, f := range before.files {
-			had[f.content]++
-		}
-		for _, f := range h.liveFiles() {
-			if n := len(where(h.liveFiles(), func(o *lifeFile) bool { return o.content == f.content && o.user == f.user })); n > 1 && n > had[f.content] && had[f.content] > 0 {
-				fmt.Fprintf(h.t.Output(), "PROBE twice %v missing %v had %d now %d\n", f, f.missing, had[f.content], n)
-			}
-		}
-	}
 	if quiet {
 		h.checkNoNewAccess(before)
 	}
