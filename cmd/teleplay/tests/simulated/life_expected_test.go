@@ -166,8 +166,8 @@ func (h *household) mayArrive(f *lifeFile, at lifeSpot) bool {
 	switch was := f.spot.value; {
 	case h.isUnknownToBackup(&f.spot): // the restore's own checks say who may see it
 		return true
-	case h.restoring != 0 && h.folders[at.folder].name == teleplay.RecoveredFolder && h.folders[was.folder].name == "":
-		return f.postedIn != nil // the restore has detached its channel again, and its folder for last copies is a new one
+	case h.restoring != 0 && f.postedIn != nil && f.postedIn.channel.attachment == 0 && h.folders[at.folder].name == teleplay.RecoveredFolder:
+		return true // the restore has detached its channel again, and has made its own folder for the last copies
 	case f.postedIn != nil:
 		isWaiting := was == nowhere || h.restoring != 0 || h.folders[was.folder].name == teleplay.RecoveredFolder
 		return (isWaiting && (f.piece || at == h.inside(f.postedIn.channel.folder, 0))) || h.isSentToBot(f, at)
