@@ -15,25 +15,28 @@ const (
 	shareAccess    = `'share ' || folder_id || ' ' || coalesce(member_id, 0)`
 	sharedWithAll  = `'share ' || folder_id || ' 0'`
 	childAccess    = `'child ' || folder_id || ' ' || profile_id`
-	channelAccess  = `'channel ' || channel`
+	channelAccess  = `'channel ' || id` // of the attachment
 	allAccess      = `SELECT ` + linkAccess + ` AS name FROM links UNION SELECT ` + passwordAccess + ` FROM app_passwords WHERE revoked_at IS NULL
 		UNION SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + childAccess + ` FROM profile_folders
 		UNION SELECT ` + channelAccess + ` FROM attached_channels WHERE NOT detached`
 )
 
-// formerStorage has the access of the earlier storage channels. A move ends their attachment, but takes their files along.
-const formerStorage = `SELECT ` + channelAccess + ` FROM (SELECT channel FROM bound_to UNION SELECT channel FROM later_channels)
-	WHERE channel <> ` + store.CurrentChannel
+// followedChannels selects the channels whose posts a library has had as files. If it lacks their attachment, somebody has ended that. The
+// earlier storage channels are not among them: a move ends their attachment too, but takes their files along.
+const followedChannels = `SELECT channel FROM post_addresses WHERE attached
+	EXCEPT SELECT channel FROM (SELECT channel FROM bound_to UNION SELECT channel FROM later_channels) WHERE channel <> ` + store.CurrentChannel
 
 // laterTables are the temporary tables with the rows of the later library, and the queries for these.
 var laterTables = map[string]string{
-	"later_access":   allAccess + ` UNION SELECT name FROM lost_access UNION ` + formerStorage,
+	"later_access":   allAccess + ` UNION SELECT name FROM lost_access`,
+	"later_followed": followedChannels,
 	"later_links":    `SELECT token_hash AS link, password_hash AS password, expires_at AS until, with_location AS location FROM links`,
 	"later_adders":   `SELECT name FROM lost_access EXCEPT SELECT ` + shareAccess + ` FROM shares UNION SELECT ` + shareAccess + ` FROM shares WHERE can_add`,
 	"later_profiles": `SELECT id AS profile, max_age AS age FROM profiles`,
 	"later_children": `SELECT folder_id, profile_id FROM profile_folders`,
 	"later_ages":     `SELECT id AS file, min_age AS age FROM files WHERE min_age IS NOT NULL`,
-	"later_closed":   `SELECT id AS file, age_basis AS basis, unapproved AS doubtful FROM files WHERE deleted_at IS NULL AND (age_basis = '' OR unapproved)`,
+	"later_closed": `SELECT id AS file, age_basis AS basis, unapproved AS doubtful, ` + hasLostItsRating + ` AS lost
+		FROM files WHERE deleted_at IS NULL AND (age_basis = '' OR unapproved)`,
 	"later_users":    `SELECT telegram_id AS person, pin_hash AS pin, standing FROM users`,
 	"later_requests": `SELECT * FROM join_requests`,
 	"later_removed":  `SELECT * FROM removed_nodes`,
@@ -71,10 +74,10 @@ var endings = []string{
 	`UPDATE files SET min_age = age FROM later_ages
 		WHERE file = id AND EXISTS (SELECT 1 FROM profiles WHERE max_age >= coalesce(min_age, 0) AND max_age < age)
 		RETURNING 'the lower age of ' || quote(file_name)`,
-	`UPDATE files SET age_basis = '', rating_withheld = true FROM later_closed WHERE file = id AND basis = '' AND ` + store.OpensToChild + `
+	`UPDATE files SET age_basis = '', rating_withheld = lost FROM later_closed WHERE file = id AND basis = '' AND ` + store.OpensToChild + `
 		RETURNING 'the approval of ' || quote(file_name) || ' for children'`,
 	`UPDATE files SET unapproved = true FROM later_closed WHERE file = id AND doubtful`,
-	`UPDATE attached_channels SET detached = true WHERE NOT detached AND ` + channelAccess + ` NOT IN later_access
+	`UPDATE attached_channels SET detached = true WHERE NOT detached AND ` + channelAccess + ` NOT IN later_access AND channel IN later_followed
 		RETURNING 'the attached channel ' || quote(title)`,
 	`UPDATE users SET pin_hash = pin FROM later_users WHERE person = telegram_id AND pin NOT IN ('', pin_hash)`,
 	`DELETE FROM join_requests WHERE state = 'allowed' AND (telegram_id IN (SELECT telegram_id FROM later_requests WHERE state = 'refused')

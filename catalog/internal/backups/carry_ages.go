@@ -8,10 +8,13 @@ import (
 // A restored library reads the ratings again, and may find a milder one than a later state of it has had. KeepAccessEnded
 // prevents that for the files of the backup. This file does it for those that have come back from their posts.
 
+// hasLostItsRating is an SQL condition. It is false for a file whose rating has not been read yet.
+const hasLostItsRating = `(age_basis = '' AND (was_described OR rating_withheld))`
+
 // laterAge is how the other catalog hides a file from a child.
 type laterAge struct {
 	age     int
-	unrated bool // nothing says any more that the age is meant for the file
+	unrated bool // see hasLostItsRating
 }
 
 func readLaterAges(t *store.Tx) (map[int32]laterAge, error) {
@@ -21,8 +24,8 @@ func readLaterAges(t *store.Tx) (map[int32]laterAge, error) {
 		err = s.Scan(&id, &a.age, &a.unrated)
 		ages[id] = a
 		return id, err
-	}, `SELECT id, min_age, age_basis = '' AND file_type = 'video' FROM files
-		WHERE min_age > (SELECT min(max_age) FROM profiles) OR age_basis = '' AND min_age <= (SELECT max(max_age) FROM profiles)`)
+	}, `SELECT id, min_age, `+hasLostItsRating+` FROM files
+		WHERE min_age > (SELECT min(max_age) FROM profiles) OR min_age IS NOT NULL AND `+hasLostItsRating)
 	return ages, err
 }
 

@@ -56,13 +56,18 @@ func (h *hider) isNews(later, own time.Time) bool {
 // isPurged is for a file that the other catalog lacks. It reports whether that has had the file, and has deleted it for good.
 func (h *hider) isPurged(f teleplay.File, later posts.Storage) (bool, error) {
 	h.from.ResetTimeout()
-	switch at := later.Locate(f.Message, f.Address); {
-	case f.Address.Attached && (at.Channel == later.Current() || !later.Has(at.Channel)):
+	at := later.Locate(f.Message, f.Address)
+	switch {
+	case at.Attached && later.Has(at.Channel) && at.Channel != later.Current():
+		return h.from.Exists(`SELECT 1 FROM post_addresses WHERE number = $1`, f.Message)
+	case at.Attached:
 		return h.from.Exists(`SELECT 1 FROM attached_posts WHERE channel = $1 AND message = $2 AND number = $3`, at.Channel, at.Message, f.Message)
-	case f.Missing.IsZero() && at.Channel == later.Current(): // the post may still wait for its deletion
+	case !f.Missing.IsZero():
+		return f.Created.Before(h.backedUpAt), nil
+	case at.Channel == later.Current(): // the post may still wait for its deletion
 		return h.from.Exists(`SELECT 1 FROM channel_deletes WHERE message = $1`, at.Message)
 	}
-	return f.Created.Before(h.backedUpAt), nil // its post is gone, or a move has left it behind
+	return h.from.Exists(`SELECT 1 FROM left_posts WHERE channel = $1 AND message = $2`, at.Channel, at.Message)
 }
 
 func (h *hider) hideFolders() error {

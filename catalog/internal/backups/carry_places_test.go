@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
+	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/works"
@@ -137,21 +138,19 @@ func TestARestoreGivesNoFilmTheRatingOfAnother(t *testing.T) {
 }
 
 func TestARestoreSharesNoRemovedFileOfAChannel(t *testing.T) {
-	for name, want := range map[string][]string{"detached": nil, "purged": {"stays"}, "lost by an earlier restore": {"goes", "stays"}} {
+	for name, want := range map[string][]string{"detached": nil, "purged": {"stays"}, "never known": {"goes", "stays"}} {
 		t.Run(name, func(t *testing.T) {
 			catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
 				ctx := t.Context()
 				check.OK(t, tc.Bind(ctx, 7000001, -1001700000001, nil))
 				shared := tc.NewFolder(t, tc.A, "Family", 0)
 				tc.Share(t, tc.A, shared, teleplay.Share{Member: tc.B})
-				without, channel := tc.RestoredCopy(t), tc.AttachChannel(t)
+				other, channel := tc.RestoredCopy(t), tc.AttachChannel(t)
 				check.Must(tc.ChangeFolder(ctx, tc.A, channel.Folder, teleplay.FolderChange{Parent: &shared}))(t)
 				channel.Post(catalogtest.ChannelPost(1, "goes", 5), catalogtest.ChannelPost(2, "stays", 6))
 				restored := tc.RestoredCopy(t)
 
 				tc.Clock.Advance(time.Hour)
-				tc.Share(t, tc.A, shared)
-				tc.Share(t, tc.A, shared, teleplay.Share{Member: tc.B}) // an urgent change
 				switch name {
 				case "detached":
 					channel.Detach()
@@ -159,9 +158,12 @@ func TestARestoreSharesNoRemovedFileOfAChannel(t *testing.T) {
 					check.OK(t, tc.PurgeFile(ctx, tc.A, channel.Want("goes", "stays")[0].ID))
 				}
 				later := tc.RestoredCopy(t)
-				if len(want) == 2 {
-					keepEnded(t, without, later)
-					later = without
+				if name == "never known" { // a copy of the database, which has had more urgent changes
+					later = other
+					check.OK(t, later.Write(ctx, "change", func(t *store.Tx) error {
+						_, err := t.Exec(`UPDATE backups SET urgent_changes = 100`)
+						return err
+					}))
 				}
 				keepEnded(t, restored, later)
 				check.Must(restored.KeepOutOfSight(ctx, later.DB))(t)
@@ -179,6 +181,6 @@ func TestARestoreDetachesNoChannelThatTheLibraryHasMovedFrom(t *testing.T) {
 		tc.AttachChannel(t).Post(catalogtest.ChannelPost(1, "film", 5))
 		restored := tc.RestoredCopy(t)
 		check.OK(t, tc.SwitchChannel(t.Context(), -1001700000002))
-		check.Equal(t, keepEnded(t, restored, tc.RestoredCopy(t)), nil)
+		check.Equal(t, len(keepEnded(t, restored, tc.RestoredCopy(t))), 0)
 	})
 }

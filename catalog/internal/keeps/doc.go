@@ -44,10 +44,11 @@
 //   - It is deleted for good, as above.
 //   - Its attached post is edited or its pieces are replaced, and Kept says that no known or noted machine keeps it. After a restore
 //     or a catch-up, each file counts as kept until each noted machine has reported or was removed.
-//   - Its channel is detached, and KeptOrLast says the same, or Telegram has just shown its posts.
+//   - Its channel is detached, and KeptOrLast says the same, or Telegram has just shown its posts. A restore or a catch-up repeats
+//     the detaching if a later state of the library has had files of that channel, and has neither kept nor lost the attachment.
 //   - It gets other posts with its content: by a move, by being sent again, or by a restore. An upload repairs a kept file only
 //     with the same hash.
-//   - Its posts go to another file, as when pieces are joined.
+//   - Its posts go to another file, as when pieces are joined. A film that was joined from two versions is separated unless KnownKept names it.
 //
 // Kept chunks are deleted without a release only by package cache: by cache.ClearDisk, because the operator has set
 // CACHE_DISK_SIZE=0, and when the file of a chunk is missing or cannot be read correctly. Removing a machine erases nothing.

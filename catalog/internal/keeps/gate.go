@@ -192,34 +192,31 @@ func numbersOf(keys []posts.Key) (numbers []int32) {
 // Kept returns those of the files that the nodes keep whole, or may do so. Only a person may take their posts from them,
 // unless Telegram confirms these.
 func Kept(t *store.Tx, ids []int32) (map[int32]bool, error) {
-	return mayBeKeptOr(t, ids, gate.needsRescue)
+	return keptOr(t, ids, true, gate.needsRescue)
 }
 
-// KnownKept is Kept for code that leaves each post with a file, and so releases nothing. It ignores the machines that have not reported.
+// KnownKept is Kept for code that leaves each post with a file, and so releases nothing. A machine that has not reported
+// counts only for the files that somebody keeps.
 func KnownKept(t *store.Tx, ids []int32) (map[int32]bool, error) {
 	return keptOr(t, ids, false, gate.needsRescue)
 }
 
 // KeptOrLast is Kept for code that removes files. It adds the last copies that are only cached.
 func KeptOrLast(t *store.Tx, ids []int32) (map[int32]bool, error) {
-	return mayBeKeptOr(t, ids, func(_ gate, f judgedFile) bool { return f.where.IsLastCopy() })
+	return keptOr(t, ids, true, func(_ gate, f judgedFile) bool { return f.where.IsLastCopy() })
 }
 
-func mayBeKeptOr(t *store.Tx, ids []int32, counts func(gate, judgedFile) bool) (map[int32]bool, error) {
-	unreported, err := t.Exists(`SELECT 1 FROM noted_machines WHERE NOT reported`) // such a machine may keep any file
-	if err != nil {
-		return nil, err
-	}
-	return keptOr(t, ids, unreported, counts)
-}
-
-func keptOr(t *store.Tx, ids []int32, unreported bool, counts func(gate, judgedFile) bool) (map[int32]bool, error) {
+func keptOr(t *store.Tx, ids []int32, unknownCounts bool, counts func(gate, judgedFile) bool) (map[int32]bool, error) {
 	g, err := openGate(t)
 	if err != nil {
 		return nil, err
 	}
 	files, err := g.judge(t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(ids...))
 	if err != nil || len(files) == 0 {
+		return nil, err
+	}
+	unreported, err := t.Exists(`SELECT 1 FROM noted_machines WHERE NOT reported`) // such a machine may keep any file
+	if err != nil {
 		return nil, err
 	}
 	files = slices.DeleteFunc(files, func(f judgedFile) bool {
@@ -231,7 +228,8 @@ func keptOr(t *store.Tx, ids []int32, unreported bool, counts func(gate, judgedF
 	keeps, err := everybodysKeeps(t)
 	covered, kept := coveredBy(keeps), map[int32]bool{}
 	for _, f := range files {
-		if unreported || covered.Has(f.File) || f.told || f.waiting || counts(g, f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
+		isWanted := covered.Has(f.File) || f.told || f.waiting
+		if (unreported && unknownCounts) || isWanted || counts(g, f) || t.DB.Disks.CopyOf(f.File) == whereabouts.Kept {
 			kept[f.ID] = true
 		}
 	}

@@ -115,7 +115,7 @@ func (a FileAges) Close(files []int32) error {
 	if err := a.t.noteUrgentFor(files, OpensToChild); err != nil {
 		return err
 	}
-	return a.t.UpdateRows(a.owner, files, `UPDATE files SET age_basis = ''`)
+	return a.t.UpdateRows(a.owner, files, `UPDATE files SET age_basis = '', was_described = was_described OR age_basis <> ''`)
 }
 
 // Store applies the result of a task, and reports whether a file has changed. If the work has changed since the
