@@ -44,7 +44,7 @@ func (h *household) copyOfData() string {
 	return data
 }
 
-// copyTrouble is what happens to an outdated node before its first undisturbed start.
+// copyTrouble starts and stops the outdated node while something fails, such as the internet. runCopy then starts it normally.
 type copyTrouble func(*household, *simulatedNode, dataCopy)
 
 func startCopy(h *household, a *adult) bool { return h.runCopy(a, false, nil) }
