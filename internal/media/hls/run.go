@@ -81,6 +81,7 @@ type run struct {
 	unread    io.Reader   // the rest of its bytes
 	belongsTo int         // its fragment
 	following int         // the least fragment of the moof after it
+	lastSound float64     // when the last frame of the sound in all earlier moofs is decoded
 }
 
 // split passes on fragments until the film or the attempt ends, or until r.fragment has a fault.
@@ -164,7 +165,7 @@ func (r *run) next() error {
 			return err
 		}
 		r.unread = io.MultiReader(bytes.NewReader(header), &payload{r.from, size})
-		r.moof = moof
+		r.moof, r.lastSound = moof, max(r.lastSound, r.moof.sound.decodeEnd-r.moof.sound.longest)
 		if moof.picture.samples > 0 {
 			break
 		}
@@ -189,6 +190,9 @@ func (r *run) next() error {
 func (r *run) check() error {
 	f, picture, sound := r.film, r.moof.picture, r.moof.sound
 	last := r.fragment+1 == f.Fragments()
+	if !f.copiesPicture() && r.lastSound > max(picture.decodeStart, 0)+tolerance {
+		return pictureEnds // for a while: ffmpeg repeats a frame only when it has the next one, and has not held back the sound
+	}
 	if !f.copiesPicture() && !last {
 		switch {
 		case picture.lastShown > f.Start(r.fragment+1)-tolerance:
