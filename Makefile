@@ -58,7 +58,7 @@ PLATFORMS ?= linux/amd64 linux/arm64 linux/armv7 darwin/arm64 darwin/amd64 windo
 
 # nginx is a part of serve, and screens-sqlite one of screens.
 bench: BENCHES := line proxy storm cluster nginx upload small screens-sqlite
-bench-all: BENCHES := line fake cold sustained cpu trouble proxy storm memory cluster serve evening small overloads upload policy settle catalog screens ten-times go processes browser android
+bench-all: BENCHES := line fake cold sustained cpu trouble proxy storm memory cluster serve evening small upload policy settle catalog screens ten-times go processes browser android
 
 help: ## prints this list
 	@grep -hE '^[a-z0-9-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -383,9 +383,9 @@ bench-line: bin/teleplay-released web/node_modules/.package-lock.json
 	@.ci/deps.sh chromium chromium-headless-shell ffmpeg iproute2
 	@mkdir -p bin/bench && bin/tpbench line --json bin/bench/line.json --chart bin/bench/line.svg
 
-bench-overloads:
+bench-small:
 	@.ci/deps.sh ffmpeg libvips-tools
-	@bin/tpbench small --overloads --limit 20m --json bin/bench/overloads.json
+	@bin/tpbench small --limit 20m --json bin/bench/small.json
 
 bench-settle:
 	@.ci/deps.sh sqlite3
@@ -401,7 +401,7 @@ bin/teleplay-released: Makefile
 	@cd bin/released && $(GO) build -gcflags=all=-dwarf=false -buildvcs=false -ldflags="-s -w" -o ../teleplay-released ./cmd/teleplay
 	@rm -rf bin/released
 
-.PHONY: bench-all bench-line bench-nginx bench-screens-sqlite bench-settle
+.PHONY: bench-all bench-line bench-nginx bench-screens-sqlite bench-settle bench-small
 
 bench-%:
 	@bin/tpbench $* --json bin/bench/$*.json

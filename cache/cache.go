@@ -12,6 +12,7 @@ package cache
 
 import (
 	"log/slog"
+	"runtime/debug"
 	"sync/atomic"
 
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -22,6 +23,9 @@ const DefaultMemory = 256 << 20
 
 // pinnedShare is how many percent of the memory cache are reserved for pinned chunks.
 const pinnedShare = 10
+
+// shrunkMemory is what the normal chunks keep after Shrink, in bytes: enough for those that a few players are reading.
+const shrunkMemory = 8 << 20
 
 // Options configure a Cache. The zero value works.
 type Options struct {
@@ -129,6 +133,21 @@ func (c *Cache) Pin(ch *teleplay.Chunk) bool {
 		c.evictor.Add(c.index.unpin(fallen))
 	}
 	return true
+}
+
+// Shrink gives most of the cache's memory back to the system, for another process that needs it. Pinned chunks stay.
+// After restore, the cache may grow again.
+func (c *Cache) Shrink() (restore func()) {
+	p, ok := c.evictor.(*Policy)
+	if !ok {
+		return func() {}
+	}
+	p.recent.resize(min(shrunkMemory, p.size))
+	for old := p.recent.evict(); old != nil; old = p.recent.evict() {
+		p.evict(old)
+	}
+	debug.FreeOSMemory()
+	return func() { p.recent.resize(p.size) }
 }
 
 // Close stops the goroutines of the eviction policy. The cache can still be used afterwards.

@@ -206,3 +206,37 @@ func TestSmallChunksAmongLargeOnes(t *testing.T) {
 		}
 	}
 }
+
+func TestShrinkKeepsPinnedAndNewestChunksUntilRestore(t *testing.T) {
+	c := open(t, 100)
+	fill := func(film int) (cached int) {
+		for i := range 200 {
+			c.Put(chunk(film, i), true)
+		}
+		return count(c, film)
+	}
+	c.Pin(chunk(9, 0))
+	full := fill(1)
+	restore := c.Shrink()
+	_, newest := c.Peek(id(1, 199))
+	if left := count(c, 1); left != 8 || !newest {
+		t.Errorf("%d of %d chunks are left; the newest: %v", left, full, newest)
+	}
+	if cached := fill(2); cached > 8 || count(c, 9) != 1 {
+		t.Errorf("the shrunk cache has %d new chunks, and %d pinned ones", cached, count(c, 9))
+	}
+	restore()
+	if cached := fill(3) + count(c, 2) + count(c, 1); cached != full {
+		t.Errorf("the restored cache has %d chunks, want %d", cached, full)
+	}
+}
+
+// count returns how many of the first 200 chunks of a film are cached.
+func count(c *cache.Cache, film int) (cached int) {
+	for i := range 200 {
+		if _, ok := c.Peek(id(film, i)); ok {
+			cached++
+		}
+	}
+	return cached
+}

@@ -67,6 +67,13 @@ func (l *lru) list() (all []*Entry) {
 	return all
 }
 
+// resize sets the maximum size. The caller then calls evict until it returns nil.
+func (l *lru) resize(size int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.max = size
+}
+
 func (l *lru) size() int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()

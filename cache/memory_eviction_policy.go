@@ -17,6 +17,7 @@ const maxAwaited = 3
 // library ristretto; or it was read again since its last chance; or a viewer is at an earlier chunk
 // of the film. A plain LRU would evict exactly the chunks that a second viewer is about to reach.
 type Policy struct {
+	size      int64 // in bytes; Cache.Shrink gives recent less for a while
 	recent    lru
 	popular   *popularChunks
 	positions readPositions
@@ -27,6 +28,7 @@ type Policy struct {
 // evict. The caller must close the policy.
 func OpenPolicy(memory int64, evict func(*Entry)) *Policy {
 	return &Policy{
+		size:    memory,
 		recent:  lru{max: memory},
 		popular: openPopularChunks(memory),
 		evict:   evict,

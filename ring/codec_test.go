@@ -41,7 +41,7 @@ func TestMetaSaysWhatANodeConverts(t *testing.T) {
 	m := someMeta()
 	released := m.encode()
 	for _, m.converts = range []Converts{
-		{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {Sound: true, MP3: true}, {true, true, true, 65535, true},
+		{Sound: true}, {Sound: true, Picture: true, Speed: 90}, {Sound: true, MP3: true}, {true, true, true, 65535, true, Machine{65535, 8, 1 << 20}},
 	} {
 		m.scalesPhotos = !m.scalesPhotos
 		m.programs = Programs{FFmpeg: uint32(m.converts.Speed) << 16, Vips: uint32(m.converts.Speed)}

@@ -33,6 +33,14 @@ type Converts struct {
 	Sound, Picture, ToneMap bool   // each needs the one before
 	Speed                   uint16 // of its encoder, in percent of the speed at which a film plays
 	MP3                     bool   // needs Sound
+	Machine                 Machine
+}
+
+// Machine has what limits converting besides the encoder.
+type Machine struct {
+	ProcessorSpeed uint16 // like Converts.Speed
+	Threads        uint8
+	MemoryMiB      uint32
 }
 
 // Programs has ids for the ffmpeg and the vips of a node, which change when the program does. 0 means that the node
@@ -82,6 +90,7 @@ func (m *meta) encode() []byte {
 	c := m.converts
 	bits := []bool{ // nodes of all protocols read these, so a bit never gets another meaning; 7, 8 and 11 are used up
 		0: m.mayLead, 1: m.draining, 2: c.Sound, 3: c.Picture, 4: c.ToneMap, 5: m.scalesPhotos, 6: hasPrograms, 9: c.MP3, 10: m.excluded,
+		12: c.Machine != Machine{},
 	}
 	for bit, set := range bits {
 		if set {
@@ -100,6 +109,11 @@ func (m *meta) encode() []byte {
 	}
 	if hasPrograms { // they also fit into that room
 		b = binary.AppendUvarint(binary.AppendUvarint(b, uint64(m.programs.FFmpeg)), uint64(m.programs.Vips))
+	}
+	if bits[12] {
+		for _, v := range []uint64{uint64(c.Machine.ProcessorSpeed), uint64(c.Machine.Threads), uint64(c.Machine.MemoryMiB)} {
+			b = binary.AppendUvarint(b, v)
+		}
 	}
 	return b
 }
@@ -121,6 +135,9 @@ func decodeMeta(id NodeID, b []byte) (m meta, ok bool) {
 	}
 	if flags&64 != 0 {
 		m.programs = Programs{FFmpeg: uint32(r.number()), Vips: uint32(r.number())}
+	}
+	if flags&4096 != 0 {
+		m.converts.Machine = Machine{ProcessorSpeed: uint16(r.number()), Threads: uint8(r.number()), MemoryMiB: uint32(r.number())}
 	}
 	return m, !r.failed && m.fingerprint.ID() == id
 }

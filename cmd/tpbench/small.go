@@ -21,11 +21,8 @@ const smallMemory = 512e6
 const onSmallHost = `echo $$ >"$0/cgroup.procs" && exec taskset --cpu-list "$(sed -n '/^Cpus_allowed_list/s/.*[^0-9]//p' /proc/self/status)" "$@"`
 
 // smallCommand is the benchmark of a node with one core, 512 MB of memory, default settings and no ffmpeg.
-// If the node needs more memory, the kernel kills it, and the benchmark fails.
-type smallCommand struct {
-	nodeBenchmark
-	Overloads bool `help:"Run the overloads instead: unread folders, large photos and 4K films. Needs ffmpeg and vips."`
-}
+// If the node needs more memory, the kernel kills it, and the benchmark fails. The overloads follow, which need ffmpeg and vips.
+type smallCommand struct{ nodeBenchmark }
 
 // smallRun is one run of the benchmark small.
 type smallRun struct {
@@ -65,17 +62,17 @@ func (c *smallCommand) Run(ctx context.Context) error {
 			return nil, err
 		}
 		r.addMeasurement("peak of the resident memory", "while the library is filled", "", "MB", r.peaks[:1])
-		if c.Overloads {
-			r.stop()
-			return r.report, errors.Join(os.Remove(group), r.overloadAll(ctx))
-		}
 		if err := r.afterRestart(ctx, r.doAllAtOnce); err != nil {
 			return nil, err
 		}
 		r.addMeasurement("peak of the resident memory", "films, backup and upload", "", "MB", r.peaks[1:])
 		r.checkLimit("small_memory", r.peaks.percentile(100))
 		r.addWrongBytes(r.comparedBytes.Load(), r.wrongBytes.Load())
-		return r.report, nil
+		if r.quick {
+			return r.report, nil
+		}
+		r.stop()
+		return r.report, errors.Join(os.Remove(group), r.overloadAll(ctx))
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -34,7 +35,7 @@ func (r *smallRun) overloadAll(ctx context.Context) error {
 	if err := r.start(ctx); err != nil {
 		return err
 	}
-	var paths []string
+	var files []string
 	for _, name := range strings.Fields("large1.mkv large2.mkv large3.heic large4.heic large5.heic") {
 		var list struct{ Files []struct{ ID int } }
 		if err := r.runUpload(ctx, filepath.Join(script.Dir, name)); err != nil {
@@ -43,21 +44,48 @@ func (r *smallRun) overloadAll(ctx context.Context) error {
 		if err := r.call(ctx, http.MethodGet, "/api/files?search="+name, nil, &list); err != nil || len(list.Files) != 1 {
 			return fmt.Errorf("%d files have the name %s (error %v)", len(list.Files), name, err)
 		}
-		ending := "/picture"
-		if strings.HasSuffix(name, ".mkv") {
-			ending = "/converted/1080/0.m4s"
-		}
-		paths = append(paths, fmt.Sprint("/api/files/", list.Files[0].ID, ending))
+		files = append(files, fmt.Sprint("/api/files/", list.Files[0].ID))
 	}
 	r.stop()
-	if err := r.overload(ctx, smallMemory, paths[2:]); err != nil { // ffmpeg alone needs more for such a film
+	photos := burst{"three photos of 48 megapixels", files[2:], "/picture", 3}
+	films := func(height, least int) burst {
+		return burst{fmt.Sprintf("two films from 4K to %dp", height), files[:2], fmt.Sprintf("/converted/%d/0.m4s", height), least}
+	}
+	if err := r.overload(ctx, smallMemory, photos, films(1080, 0), films(480, 1)); err != nil { // for 1080p, ffmpeg alone needs more
 		return err
 	}
-	return r.overload(ctx, 2*smallMemory, paths[2:], paths[:2])
+	return r.overload(ctx, 2*smallMemory, photos, films(1080, 1))
 }
 
-// overload plays a film beside sixty unread folders, and then beside each list of requests. Some of a list may be refused.
-func (r *smallRun) overload(ctx context.Context, memory int64, lists ...[]string) error {
+// burst has requests that are sent at once.
+type burst struct {
+	name   string
+	files  []string // the beginnings of the paths
+	ending string
+	least  int // so many must succeed; the others may be refused
+}
+
+// send returns how many requests have succeeded.
+func (r *smallRun) send(ctx context.Context, b burst) (int, error) {
+	var g errgroup.Group
+	var answered atomic.Int32
+	for _, file := range b.files {
+		g.Go(func() error {
+			err := r.call(ctx, http.MethodGet, file+b.ending, nil, nil)
+			if err == nil {
+				answered.Add(1)
+			}
+			return err
+		})
+	}
+	if err := g.Wait(); int(answered.Load()) < b.least {
+		return 0, fmt.Errorf("%s: %w", b.name, err)
+	}
+	return int(answered.Load()), nil
+}
+
+// overload plays a film beside sixty unread folders, and then beside each burst. Each begins with a full cache.
+func (r *smallRun) overload(ctx context.Context, memory int64, bursts ...burst) error {
 	group, err := cgroup.New(memory)
 	if err != nil {
 		return err
@@ -68,7 +96,12 @@ func (r *smallRun) overload(ctx context.Context, memory int64, lists ...[]string
 		return err
 	}
 	defer r.stop()
-	if _, err := r.readRange(ctx, 1, r.films[1].libraryFile, 0, memory/2-1, memory/2); err != nil { // fills the cache
+	size := fmt.Sprint(memory/1e6, " MB")
+	fillCache := func() error {
+		_, err := r.readRange(ctx, 1, r.films[1].libraryFile, 0, memory/2-1, memory/2)
+		return err
+	}
+	if err := fillCache(); err != nil {
 		return err
 	}
 	p := &player{playerKind: ticketPlayer, node: r.nodeProcess, film: r.films[0]}
@@ -85,34 +118,27 @@ func (r *smallRun) overload(ctx context.Context, memory int64, lists ...[]string
 		if err := sleep.For(ctx, 15*time.Second); err != nil {
 			return err
 		}
-		for _, paths := range lists {
-			var g errgroup.Group
-			answered := make(chan struct{}, len(paths))
-			for _, path := range paths {
-				g.Go(func() error {
-					err := r.call(ctx, http.MethodGet, path, nil, nil)
-					if err == nil {
-						answered <- struct{}{}
-					}
-					return err
-				})
-			}
-			err := g.Wait()
-			if len(answered) == 0 {
+		for _, b := range bursts {
+			if err := fillCache(); err != nil {
 				return err
 			}
+			answered, err := r.send(ctx, b)
+			if err != nil {
+				return err
+			}
+			r.addMeasurement("converted", b.name, size, "files", sample{float64(answered)})
 		}
 		return nil
 	})
 	version1, _ := os.ReadFile(filepath.Join(group, "memory.oom_control"))
 	version2, _ := os.ReadFile(filepath.Join(group, "memory.events"))
 	if !regexp.MustCompile(`(?m)^oom_kill 0$`).Match(append(version1, version2...)) {
-		return fmt.Errorf("with %v MB, the kernel has killed a process, or does not count that", memory/1e6)
+		return fmt.Errorf("with %s, the kernel has killed a process, or does not count that", size)
 	}
 	if p.position < time.Since(began)*3/4 { // a player counts a stall only when it ends
 		p.stalls++
 	}
-	r.addMeasurement("stalls", "a film beside the overloads", fmt.Sprint(memory/1e6, " MB"), "stalls", sample{float64(p.stalls)})
+	r.addMeasurement("stalls", "a film beside the overloads", size, "stalls", sample{float64(p.stalls)})
 	r.checkLimit("small_stalls", float64(p.stalls))
 	return err
 }

@@ -10,10 +10,12 @@ import (
 	"path/filepath"
 	"sync"
 
+	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/convert"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -34,7 +36,7 @@ type convertCalls struct{ cluster *Cluster }
 // OpenConverter returns the node's media converter, which accepts no new jobs after ctx has ended.
 // The returned function stops the converter and all its child processes.
 func (c *Cluster) OpenConverter(
-	ctx context.Context, s *config.Settings, chunks *Chunks, readings *keep.Readings, tracker *playing.Tracker,
+	ctx context.Context, s *config.Settings, chunks *Chunks, memory *cache.Cache, readings *keep.Readings, tracker *playing.Tracker,
 ) (_ *convert.Service, closeService func()) {
 	k, engine := &convertCalls{c}, chunks.Engine
 	o := convert.Options{
@@ -50,7 +52,8 @@ func (c *Cluster) OpenConverter(
 			}
 			return engine.Skim(ctx, f, maxSkimmed)
 		},
-		Cached: engine.Cached, AtHome: engine.CachedAnywhere, Playing: readings.Add, Tracker: tracker, Memory: s.ConverterMemory(), Log: c.Log,
+		Cached: engine.Cached, AtHome: engine.CachedAnywhere, Playing: readings.Add, Tracker: tracker, Log: c.Log,
+		Memory: convert.Memory{Spare: s.ConverterMemory(), Most: s.MostConverterMemory(), Shrink: memory.Shrink},
 	}
 	if c.Ring != nil {
 		o.Cluster = k
@@ -108,8 +111,9 @@ func (k *convertCalls) programID(fingerprint string) uint32 {
 
 func (k *convertCalls) announce(c convert.Can) {
 	if r := k.cluster.Ring; r != nil {
-		speed := uint16(min(math.Ceil(100*c.Speed), math.MaxUint16))
-		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: speed, MP3: c.MP3})
+		percent := func(speed float64) uint16 { return uint16(min(math.Ceil(100*speed), math.MaxUint16)) }
+		m := ring.Machine{ProcessorSpeed: percent(c.Machine.ProcessorSpeed), Threads: uint8(c.Machine.Threads), MemoryMiB: uint32(c.Machine.Memory >> 20)}
+		r.SetConverts(ring.Converts{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: percent(c.Machine.Speed), MP3: c.MP3, Machine: m})
 	}
 }
 
@@ -118,8 +122,11 @@ func (k *convertCalls) Others() (list []convert.Node) {
 	for _, m := range k.cluster.Ring.Members() {
 		c := m.Converts
 		if servesLibrary(m) && string(m.ID) != k.cluster.Self {
-			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, Speed: float64(c.Speed) / 100, Photos: m.ScalesPhotos}
-			can.Programs, can.MP3 = convert.ProgramIDs(m.Programs), c.MP3
+			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, MP3: c.MP3, Photos: m.ScalesPhotos, Programs: convert.ProgramIDs(m.Programs)}
+			can.Machine = playback.Machine{
+				Speed: float64(c.Speed) / 100, ProcessorSpeed: float64(c.Machine.ProcessorSpeed) / 100,
+				Threads: int(c.Machine.Threads), Memory: int64(c.Machine.MemoryMiB) << 20,
+			}
 			list = append(list, convert.Node{ID: string(m.ID), Site: m.Site, Draining: m.State == ring.Draining, Can: can})
 		}
 	}

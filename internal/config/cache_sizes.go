@@ -27,6 +27,9 @@ func (s *Settings) ConverterMemory() int64 {
 	return max(systemLimit()-s.MemoryCacheSize()/4*5-UnreadMemory()-48<<20, systemLimit()/8)
 }
 
+// MostConverterMemory returns the bytes that one ffmpeg or vips can get while the memory cache has shrunk. The node then takes about 96 MiB.
+func (s *Settings) MostConverterMemory() int64 { return max(systemLimit()-96<<20, s.ConverterMemory()) }
+
 // DiskCache returns the directory and the size limit of the disk cache. size 0 means that package
 // cache chooses the limit. on is false if CACHE_DISK_SIZE=0 turns the disk cache off.
 func (s *Settings) DiskCache() (dir string, size int64, on bool) {

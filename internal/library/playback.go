@@ -58,7 +58,7 @@ func (l *Library) Plan(
 		return Playback{}, err
 	}
 	if v.Link != nil {
-		converters.MaxHeight = min(cmp.Or(converters.MaxHeight, playback.GuestHeight), playback.GuestHeight)
+		converters.MaxHeight = playback.GuestHeight
 	}
 	inside := l.withDecoders(ctx, film, f)
 	f, cutOff, err := l.withTracksBeside(ctx, v, film, inside)

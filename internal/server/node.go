@@ -55,7 +55,7 @@ func runNode(ctx context.Context, s *config.Settings, c *cluster.Cluster, t *set
 	defer keeping.Close()
 	var readings keep.Readings
 	tracker := c.NewTracker(s.Name(), bots)
-	converter, closeConverter := c.OpenConverter(ctx, s, chunks, &readings, tracker)
+	converter, closeConverter := c.OpenConverter(ctx, s, chunks, memory, &readings, tracker)
 	defer closeConverter()
 	if err := t.Pass(&c.Settings, false); err != nil {
 		return err

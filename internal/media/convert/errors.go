@@ -44,6 +44,8 @@ var (
 		"The disk of the node that converts this film is full. Free some space in its data directory."))
 	errTooLarge = wording.Reword(ErrFailed, texts.New(
 		"The converted parts of this film do not fit into CONVERT_DISK_SIZE. Raise that setting, or choose a lower quality."))
+	errFilmMemory = wording.Reword(ErrFailed, texts.New(
+		"The server has too little memory to convert this film. Choose a lower quality, or use an external player."))
 	errNoFragment = teleplay.Fail(teleplay.ErrNotFound, "not_found",
 		"The film has no such segment. Load the film again.")
 	errLongQuery = teleplay.Fail(teleplay.ErrInvalid, "invalid",

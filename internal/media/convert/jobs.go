@@ -32,11 +32,13 @@ func (r Request) job() jobKey {
 
 // jobs are all jobs of this node.
 type jobs struct {
-	pictures    func() int // the most runs that convert a picture
-	memoryLimit int64
-	memory      *semaphore.Weighted // each run and each vips holds its part of memoryLimit
-	log         *slog.Logger
-	running     sync.WaitGroup // the goroutines of the runs
+	pictures   func() int // the most runs that convert a picture
+	countsLoad bool       // false = the operator has chosen that number, so the cost of each picture does not matter
+	machine    func() playback.Machine
+	budget     Memory
+	memory     *semaphore.Weighted // each process holds its share of budget.Spare
+	log        *slog.Logger
+	running    sync.WaitGroup // the goroutines of the runs
 
 	mu       sync.Mutex // also guards all jobs with their viewers and runs, and the store
 	byKey    map[jobKey]*job

@@ -83,7 +83,7 @@ func (all *jobs) makeRoom(v *viewer) error {
 		runs[i].stop()
 		runs[i].job.update()
 	}
-	return all.makeMemory(v)
+	return all.makeBudget(v)
 }
 
 // waitForOwnRun reports whether a run that only this person uses ends within stopWait. It takes jobs.mu itself.

@@ -27,11 +27,11 @@ type Node struct {
 
 // Can lists the abilities that a node announces. The zero value is a node without ffmpeg and vips.
 type Can struct {
-	Sound, Picture, ToneMap bool    // see playback.Converters
-	MP3                     bool    // likewise
-	Speed                   float64 // see ffmpeg.Abilities
-	Photos                  bool    // whether the node has vips
+	Sound, Picture, ToneMap bool // see playback.Converters
+	MP3                     bool // likewise
+	Photos                  bool // whether the node has vips
 	Programs                ProgramIDs
+	Machine                 playback.Machine
 }
 
 // ProgramIDs identify the ffmpeg and the vips of one node, and change when the program does; 0 = missing or unknown.
@@ -43,7 +43,7 @@ func (s *Service) Can() Can {
 		return Can{Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 	}
 	a, picture := s.o.Abilities(), s.pictureLimit() > 0
-	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, MP3: a.MP3, Speed: a.Speed, Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
+	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, MP3: a.MP3, Machine: s.machine(), Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 }
 
 func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
@@ -80,7 +80,7 @@ func (s *Service) converters(site string) []Node {
 	list := slices.DeleteFunc(s.nodes(), func(n Node) bool { return !n.Sound })
 	slices.SortFunc(list, func(a, b Node) int {
 		return cmp.Or(trueFirst(a.Site == site, b.Site == site), trueFirst(a.Picture, b.Picture), trueFirst(a.ToneMap, b.ToneMap),
-			cmp.Compare(b.Speed, a.Speed), cmp.Compare(a.ID, b.ID))
+			cmp.Compare(b.Machine.Speed, a.Machine.Speed), cmp.Compare(a.ID, b.ID))
 	})
 	return list
 }
@@ -101,22 +101,9 @@ func (s *Service) Converters(site string) (c playback.Converters) {
 	c.Sound, c.MP3 = len(nodes) > 0, slices.ContainsFunc(nodes, func(n Node) bool { return n.MP3 })
 	for _, n := range nodes {
 		if n.Picture { // this node gets the pictures while it has room
-			c.Picture, c.ToneMap, c.MaxHeight = true, n.ToneMap, maxHeight(n.Speed)
+			c.Picture, c.ToneMap, c.Machine = true, n.ToneMap, n.Machine
 			break
 		}
 	}
 	return c
-}
-
-// maxHeight returns the largest quality that a node encodes 1.5 times as fast as it plays, which leaves time to decode.
-func maxHeight(speed float64) int {
-	if speed == 0 {
-		return 0
-	}
-	for _, height := range []int{2160, 1080, 720} {
-		if side := float64(height) / 1080; speed >= 1.5*side*side {
-			return height
-		}
-	}
-	return 480
 }

@@ -2,6 +2,7 @@ package convert
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -80,6 +82,13 @@ func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) 
 	in.MaxBytes, in.Open = maxPictureBytes, withGaps(in.Open, new(atomic.Bool))
 	after := "-map 0:V:0 -vf " + strings.Join(filters, ",") +
 		" -fps_mode passthrough -frames:v 1 -pix_fmt rgb24 -c:v png -compression_level 0 -f image2pipe pipe:1"
+	waiting, cancel := context.WithTimeout(ctx, taskWait)
+	defer cancel()
+	release, ok := s.service.jobs.takeMemory(waiting, playback.Machine{}.Bytes(video, 0))
+	if !ok {
+		return nil, cmp.Or(ctx.Err(), error(ErrBusy))
+	}
+	defer release()
 	b, err := s.output(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after)})
 	if picture, damage := png.Decode(bytes.NewReader(b)); damage == nil { // a failure after the frame does not matter
 		return picture, nil

@@ -7,11 +7,10 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"time"
 
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/thumbnail"
-	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -41,8 +40,9 @@ var (
 	errPhotosBusy  = wording.Reword(ErrBusy, texts.New("The server is converting other photos. Try again in a moment."))
 	errPhotoFailed = wording.Reword(ErrFailed, texts.New(
 		"Converting the photo has failed. Try again, or download it. The server's log has details."))
-	errBadPhoto   = teleplay.Fail(teleplay.ErrInvalid, "damaged_photo", "This photo is damaged, or the server cannot read its format. Download it instead.")
-	errLargePhoto = wording.Reword(errBadPhoto, texts.New(
+	errPhotoMemory = wording.Reword(ErrFailed, texts.New("The server has too little memory to convert this photo. Download it instead."))
+	errBadPhoto    = teleplay.Fail(teleplay.ErrInvalid, "damaged_photo", "This photo is damaged, or the server cannot read its format. Download it instead.")
+	errLargePhoto  = wording.Reword(errBadPhoto, texts.New(
 		"This photo has more than 100 MiB or 300 megapixels, so the server does not convert it. Download it instead."))
 )
 
@@ -90,17 +90,20 @@ func (s *Service) scalePhoto(ctx context.Context, photo *io.SectionReader, side 
 	}
 	head := make([]byte, thumbnail.HeadSize)
 	n, _ := photo.ReadAt(head, 0)
-	pixels := cmp.Or(thumbnail.Pixels(head[:n]), heicPixels(head[:n]))
+	whole := heicPixels(head[:n])
+	pixels := cmp.Or(thumbnail.Pixels(head[:n]), whole)
 	if photo.Size() > maxPhotoBytes || pixels > maxPhotoPixels {
 		return nil, errLargePhoto
 	}
-	need := min(processMemory+photo.Size()+perPhotoPixel*cmp.Or(pixels, photo.Size()), s.jobs.memoryLimit)
-	for !s.jobs.takeForPhoto(need) { // with Acquire, a film's seek would wait behind this photo
-		if sleep.For(waiting, 50*time.Millisecond) != nil {
-			return nil, cmp.Or(ctx.Err(), error(errPhotosBusy))
-		}
+	need := playback.ProcessMemory + photo.Size() + perPhotoPixel*cmp.Or(pixels, photo.Size())
+	if whole > 0 && !s.machine().Fits(need) { // most other photos are scaled while they are decoded, and need much less
+		return nil, errPhotoMemory
 	}
-	defer s.jobs.memory.Release(need)
+	release, ok := s.jobs.takeMemory(waiting, need)
+	if !ok {
+		return nil, cmp.Or(ctx.Err(), error(errPhotosBusy))
+	}
+	defer release()
 	return s.o.ScalePhoto(ctx, io.NewSectionReader(photo, 0, photo.Size()), side)
 }
 
@@ -115,7 +118,7 @@ func photo(ctx context.Context, s *source, r Request) (Response, error) {
 	}
 	b, err := s.service.scalePhoto(ctx, file.SectionReader, side)
 	switch {
-	case err == nil || err == errPhotosBusy || err == errLargePhoto || file.Err() != nil || ctx.Err() != nil:
+	case err == nil || err == errPhotosBusy || err == errLargePhoto || err == errPhotoMemory || file.Err() != nil || ctx.Err() != nil:
 		return Response{}.withBytes(b), cmp.Or(file.Err(), err)
 	case errors.Is(err, ffmpeg.ErrDamaged):
 		s.service.o.Log.Info("vips cannot read a photo", "file", r.File.ID, "err", err)

@@ -75,10 +75,10 @@ func TestConverters(t *testing.T) {
 	want("", playback.Converters{Sound: true})
 	pi.player("a", 1, converted).wantError(0, errNoEncoder)
 	c.add("cabin", withSpeed(7), elsewhere).abilities.ToneMap = true
-	cabin := playback.Converters{Sound: true, Picture: true, ToneMap: true, MaxHeight: 2160}
+	cabin := playback.Converters{Sound: true, Picture: true, ToneMap: true, Machine: playback.Machine{Speed: 7, Threads: 2}}
 	want("", cabin)
 	c.add("laptop", withSpeed(1))
-	want("", playback.Converters{Sound: true, Picture: true, MaxHeight: 720})
+	want("", playback.Converters{Sound: true, Picture: true, Machine: playback.Machine{Speed: 1, Threads: 2}})
 	want("cabin", cabin)
 }
 

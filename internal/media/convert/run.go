@@ -29,10 +29,10 @@ func (j *job) start(s *source, n int) {
 	j.update()
 	j.all.running.Go(func() {
 		defer close(r.ended)
-		waitFor(r.ctx, replaced)                       // so quick seeks never have two processes
-		err := j.all.memory.Acquire(r.ctx, j.memory()) // after makeMemory, only photos and ending runs can be in the way
+		waitFor(r.ctx, replaced)                      // so quick seeks never have two processes
+		err := j.all.memory.Acquire(r.ctx, j.share()) // after makeBudget, only short processes and ending runs can be in the way
 		if err == nil {
-			defer j.all.memory.Release(j.memory())
+			defer j.all.use(j.bytes())()
 			j.all.count(&j.all.counts.Runs)
 			err = j.film.run(r.ctx, s, n, r)
 		}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/keep"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/recent"
@@ -40,8 +41,8 @@ type Options struct {
 	Abilities func() ffmpeg.Abilities
 	// ScalePhoto is ffmpeg.Vips.Scale; nil = this node has no vips.
 	ScalePhoto func(ctx context.Context, photo io.Reader, side int) ([]byte, error)
-	Pictures   *int  // the most pictures that are converted at once; nil = Abilities decides
-	Memory     int64 // the bytes for ffmpeg and vips together; 0 = no limit
+	Pictures   *int // the most pictures that are converted at once; nil = Abilities decides
+	Memory     Memory
 	Programs   ProgramIDs
 
 	Dir      string // for the fragments; Open empties it
@@ -93,8 +94,11 @@ func Open(o Options) *Service {
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	s := &Service{o: o, tasks: make(chan struct{}, maxTasks), photos: make(chan struct{}, maxPhotos), newFilm: (*source).newFilm}
 	s.previews.turn = make(chan struct{}, 1)
-	s.jobs = &jobs{byKey: map[jobKey]*job{}, store: openStore(o.Dir, o.DiskSize, o.Log), pictures: s.pictureLimit, log: o.Log}
-	s.jobs.memoryLimit, s.jobs.memory = cmp.Or(o.Memory, math.MaxInt64), semaphore.NewWeighted(cmp.Or(o.Memory, math.MaxInt64))
+	o.Memory.Spare = cmp.Or(o.Memory.Spare, math.MaxInt64/2)
+	s.jobs = &jobs{
+		byKey: map[jobKey]*job{}, store: openStore(o.Dir, o.DiskSize, o.Log), log: o.Log,
+		pictures: s.pictureLimit, countsLoad: o.Pictures == nil, machine: s.machine, budget: o.Memory, memory: semaphore.NewWeighted(o.Memory.Spare),
+	}
 	if o.Start != nil || o.ScalePhoto != nil {
 		_ = os.MkdirAll(o.Dir, 0o700) // if this fails, the first fragment reports it
 	}
@@ -115,6 +119,14 @@ func (s *Service) pictureLimit() int {
 		return *s.o.Pictures
 	}
 	return s.o.Abilities().Pictures()
+}
+
+func (s *Service) machine() playback.Machine {
+	var a ffmpeg.Abilities
+	if s.o.Start != nil {
+		a = s.o.Abilities()
+	}
+	return playback.Machine{Speed: a.Speed, ProcessorSpeed: a.ProcessorSpeed, Threads: a.Threads, Memory: s.o.Memory.Most}
 }
 
 // answer does the work for a request on this node. asked is when the request has reached the first node.

@@ -15,6 +15,9 @@ type Abilities struct {
 	ToneMap bool    `json:"tone_map"`         // ffmpeg has the filters in ToneMapFilter
 	Speed   float64 `json:"speed"`            // seconds of 1080p at 25 frames a second that it encodes in a second, by the trial; 0 = not measured yet
 	MP3     bool    `json:"-"`                // ffmpeg has libmp3lame
+	// ProcessorSpeed is the Speed of libx264. The processor decodes and filters even if a graphics card encodes.
+	ProcessorSpeed float64 `json:"-"`
+	Threads        int     `json:"-"` // see threads
 	// CardProblem says why the machine's graphics card has failed the trial; "" = it has none, or Encoder uses one.
 	CardProblem string `json:"-"`
 	// OnlyUnconfined is an encoder that is not used, because it passes the trial only outside the sandbox; "" = there is none.

@@ -90,7 +90,7 @@ func Find(ctx context.Context, o Options) (*Programs, error) {
 	}
 	p.release, p.encoders = release, listedNames(lists[1])
 	filters := listedNames(lists[2])
-	a := Abilities{Version: version, ToneMap: slices.Contains(filters, "zscale") && slices.Contains(filters, "tonemap")}
+	a := Abilities{Version: version, Threads: threads(), ToneMap: slices.Contains(filters, "zscale") && slices.Contains(filters, "tonemap")}
 	a.MP3 = slices.Contains(p.encoders, "libmp3lame")
 	if slices.Contains(p.encoders, software) {
 		a.Encoder = software

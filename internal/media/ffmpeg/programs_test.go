@@ -78,7 +78,7 @@ for n in $(seq 0 $last); do case $n in 0 | $key) echo "0, $n" ;; *) echo "0, $n,
 			}
 			a := p.Trial(t.Context())
 			if a != p.Abilities() || a.Encoder != c.want || strings.TrimPrefix(a.Device, devices+"/") != c.device ||
-				(a.Speed > 0) != (c.want != "") || (a.Pictures() > 0) != (c.want != "") ||
+				(a.Speed > 0) != (c.want != "") || (a.ProcessorSpeed > 0) != (c.want != "") || (a.Pictures() > 0) != (c.want != "") ||
 				(a.CardProblem != "") != (c.faults != "" && !strings.HasPrefix(c.want, "h264_")) {
 				t.Errorf("got %+v, want %s %s", a, c.want, c.device)
 			}

@@ -30,9 +30,10 @@ func (p *Programs) Trial(ctx context.Context) Abilities {
 			return p.Abilities()
 		}
 		if err == nil {
-			a.Encoder, a.Device, a.Speed = c.Encoder, c.Device, speed
+			a.Encoder, a.Device, a.Speed, a.ProcessorSpeed = c.Encoder, c.Device, speed, speed
 			if c.Encoder != software {
-				a.CardProblem = ""
+				processor, _ := p.try(ctx, *p.confinement.Load(), Abilities{Encoder: software}) // ffmpeg may lack this encoder
+				a.CardProblem, a.ProcessorSpeed = "", cmp.Or(processor, speed)
 			}
 			break
 		}

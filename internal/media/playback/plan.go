@@ -287,7 +287,7 @@ func (p planner) height() int {
 }
 
 func (p planner) maxHeight() int {
-	return min(heightClass(p.video), p.client.maxHeight(), cmp.Or(p.converters.MaxHeight, 1080))
+	return min(heightClass(p.video), p.client.maxHeight(), p.converters.Machine.maxHeight(p.video), cmp.Or(p.converters.MaxHeight, Qualities[0].Height))
 }
 
 // exceeds reports whether the film has a larger picture than a quality, or needs clearly more bandwidth.

@@ -201,7 +201,7 @@ func TestQualitiesNeedLessBandwidthThanTheFilm(t *testing.T) {
 	} {
 		var got []int
 		for _, q := range playback.NewPlan(c.film, playback.ParseClient(chromium), plain(c.film),
-			playback.Converters{Sound: true, Picture: true, MaxHeight: c.maxHeight}).Qualities {
+			playback.Converters{Sound: true, Picture: true, MaxHeight: c.maxHeight, Machine: playback.Machine{Speed: 9}}).Qualities {
 			got = append(got, q.Height)
 		}
 		if !slices.Equal(got, c.want) {
