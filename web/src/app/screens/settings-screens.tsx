@@ -4,6 +4,7 @@ import { lazy, type ReactNode, Suspense } from 'react'
 import { LastCopies } from '@/components/ui/last-copies'
 import { InEnglish } from '@/components/ui/in-english'
 import { paths } from '@/config/paths'
+import { useCurrentProfiles } from '@/features/auth/api/current-profiles'
 import { meQuery } from '@/features/auth/api/me'
 import { useLoggedOut } from '@/features/auth/components/use-logged-out'
 import { KeepList } from '@/features/library/components/keeps/keep-list'
@@ -42,13 +43,16 @@ const ProfileSettings = lazy(async () => ({
   default: (await import('@/features/settings/components/profiles').catch(away)).Profiles,
 }))
 
-export const Profiles = () => (
-  <Tab tab="profiles">
-    <Suspense>
-      <ProfileSettings hasPin={useQuery(meQuery).data?.has_pin === true} />
-    </Suspense>
-  </Tab>
-)
+export function Profiles() {
+  useCurrentProfiles()
+  return (
+    <Tab tab="profiles">
+      <Suspense>
+        <ProfileSettings hasPin={useQuery(meQuery).data?.has_pin === true} />
+      </Suspense>
+    </Tab>
+  )
+}
 
 export function Account() {
   const me = useQuery(meQuery).data

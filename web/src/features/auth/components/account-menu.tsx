@@ -6,6 +6,7 @@ import { knownName } from '@/lib/name-of'
 import { choosing, useProfiles } from '@/lib/profiles'
 import { authTexts } from '@/lib/texts/auth'
 import { needsPinToLeave } from '@/lib/viewer'
+import { useCurrentProfiles } from '../api/current-profiles'
 import { useLogout } from '../api/logout'
 import styles from './account-menu.module.css'
 import { Avatar } from './avatar'
@@ -15,7 +16,7 @@ import { useLoggedOut } from './use-logged-out'
 export function AccountMenu({ user }: { user: Schemas['User'] }) {
   const logout = useLogout(useLoggedOut())
   const hasProfiles = useProfiles().length > 0
-  const { profile, username } = user
+  const { profile } = user
   const name = profile?.name ?? knownName(user)
   const switchProfile = {
     label: authTexts.switchProfile,
@@ -30,21 +31,27 @@ export function AccountMenu({ user }: { user: Schemas['User'] }) {
   return (
     <Menu
       label={authTexts.account(name)}
-      header={
-        <>
-          <p className={styles.name} dir="auto">
-            {name ?? authTexts.nameless}
-          </p>
-          {profile ? (
-            <p>{authTexts.profileOf(knownName(user))}</p>
-          ) : (
-            username && <p dir="auto">@{username}</p>
-          )}
-        </>
-      }
+      header={<Who user={user} name={name} />}
       items={profile || hasProfiles ? [switchProfile, logOut] : [logOut]}
     >
       {profile ? <ProfilePicture {...profile} /> : <Avatar user={user} />}
     </Menu>
+  )
+}
+
+/** The head of the open menu. */
+function Who({ user, name }: { user: Schemas['User']; name?: string }) {
+  useCurrentProfiles()
+  return (
+    <>
+      <p className={styles.name} dir="auto">
+        {name ?? authTexts.nameless}
+      </p>
+      {user.profile ? (
+        <p>{authTexts.profileOf(knownName(user))}</p>
+      ) : (
+        user.username && <p dir="auto">@{user.username}</p>
+      )}
+    </>
   )
 }

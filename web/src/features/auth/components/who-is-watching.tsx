@@ -13,6 +13,7 @@ import { authTexts } from '@/lib/texts/auth'
 import { commonTexts } from '@/lib/texts/common'
 import { chooserTexts as texts } from '@/lib/texts/profiles'
 import { isWatchOnly, needsPinToLeave, viewerOf } from '@/lib/viewer'
+import { useCurrentProfiles } from '../api/current-profiles'
 import { useLogout } from '../api/logout'
 import { useSwitchProfile } from '../api/switch-profile'
 import { Entrance } from './entrance'
@@ -35,6 +36,7 @@ interface Props {
 
 /** Lets people choose who watches in this browser, and asks for the PIN where it is needed. */
 export function WhoIsWatching({ me, profiles }: Props) {
+  useCurrentProfiles()
   const why = useStore(choosing)
   const isOwner = preferences.get().owner === viewerOf(me)
   // Unless somebody presses the box, the device stays whose it is.

@@ -94,3 +94,21 @@ test('a profile that another device has removed leaves the list', async () => {
   await user.click(screen.getByRole('button', { name: 'Remove' }))
   await waitFor(() => expect(screen.queryByText('Leo')).toBeNull())
 })
+
+test('a folder that another device takes from the child is not called unavailable', async () => {
+  const mia = { id: 9, name: 'Mia', child: true, folder_ids: [5], max_age: 12 }
+  choosing.set('chosen')
+  prefer({ askedForPin: mia.id })
+  server.use(
+    answer('GET /api/profiles', () => [mia]),
+    answer('GET /api/folders', [aFolder(5, 'Cartoons')]),
+    answer('GET /api/works/unrated', { films: 0, series: 0 }),
+  )
+  const { user, client } = renderApp('/settings/profiles')
+  await user.click(await screen.findByRole('button', { name: 'Edit Mia' }))
+  mia.folder_ids = []
+  await client.refetchQueries({ queryKey: ['profiles'] })
+  await screen.findByText(/^Mia sees all films/)
+  await waitFor(() => expect(client.isFetching({ queryKey: ['library', 'folders'] })).toBe(0))
+  expect(screen.queryByRole('group', { name: /no longer available/ })).toBeNull()
+})

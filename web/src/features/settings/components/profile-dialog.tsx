@@ -11,7 +11,6 @@ import { errorLine } from '@/lib/error-words'
 import { foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
 import { onlyDigits } from '@/lib/language/digits'
-import type { Folder } from '@/lib/media-file'
 import type { Profile } from '@/lib/profiles'
 import { commonTexts } from '@/lib/texts/common'
 import { profileTexts as texts } from '@/lib/texts/profiles'
@@ -29,17 +28,16 @@ const OLDEST = 21
 interface Props {
   /** Missing: a profile is added. */
   profile?: Profile
-  /** Has the folders of the profile that are still available. */
-  folders: Folder[]
   onClose: () => void
 }
 
 /** Adds or changes a profile, and says meanwhile what it will see. */
-export function ProfileDialog({ profile, folders, onClose }: Props) {
+export function ProfileDialog({ profile, onClose }: Props) {
   const [name, setName] = useState(profile?.name ?? '')
   const [child, setChild] = useState(profile?.child ?? true)
   const [age, setAge] = useState(String(profile?.max_age ?? ''))
   const [chosen, setChosen] = useState(profile?.folder_ids ?? [])
+  const available = useQuery(foldersQuery(profile?.folder_ids ?? [])).data
   const named = useQuery({ ...foldersQuery(chosen), placeholderData: keepPreviousData })
   const [switched, setSwitched] = useState<boolean>()
   // Until somebody switches it, autoplay follows the kind of the profile.
@@ -58,7 +56,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
   const badAge = (body.max_age ?? 0) > OLDEST
   // The server would make an adult's profile of it.
   const unlimited = child && chosen.length === 0 && age === ''
-  const lost = profile?.folder_ids.filter((id) => !folders.some((one) => one.id === id)) ?? []
+  const lost = profile?.folder_ids.filter((id) => available?.every((one) => one.id !== id)) ?? []
 
   /** What was not changed here may have been changed on another device, and stays. */
   async function change(shown: Profile) {
@@ -153,7 +151,7 @@ export function ProfileDialog({ profile, folders, onClose }: Props) {
           </>
         )}
         <div role="status" className={styles.summary}>
-          {whatItSees({ ...body, child }, named.data ?? folders)}
+          {whatItSees({ ...body, child }, named.data ?? [])}
           <Unrated folders={body.folder_ids} hasLimit={body.max_age !== null} />
         </div>
         {problem && (

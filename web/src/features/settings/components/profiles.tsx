@@ -20,7 +20,7 @@ import { ProfileDialog } from './profile-dialog'
 
 /** The person's profiles and the PIN. */
 export function Profiles({ hasPin }: { hasPin: boolean }) {
-  const profiles = useQuery({ ...profilesQuery, staleTime: 0 })
+  const profiles = useQuery(profilesQuery)
   const folders = useQuery({
     ...foldersQuery(profiles.data?.flatMap((profile) => profile.folder_ids) ?? []),
     enabled: profiles.data !== undefined,
@@ -73,9 +73,7 @@ function ProfileList({ profiles, folders }: { profiles: Profile[]; folders: Fold
         <Plus size={18} aria-hidden="true" />
         <span>{texts.add}</span>
       </Button>
-      {edited && (
-        <ProfileDialog {...edited} folders={folders} onClose={() => setEdited(undefined)} />
-      )}
+      {edited && <ProfileDialog {...edited} onClose={() => setEdited(undefined)} />}
       {removed && (
         <ConfirmDialog
           danger
