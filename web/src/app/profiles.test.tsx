@@ -1,4 +1,4 @@
-import { act, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { http, HttpResponse } from 'msw'
 import { expect, onTestFinished, test } from 'vitest'
 import { progressSaved, saveProgress } from '@/features/player/api/save-progress'
@@ -84,6 +84,19 @@ test('nothing of the library is read before the choice, and an adult needs the P
     { profile_id: 13, pin: '2469' },
     { profile_id: 13, pin: '2468' },
   ])
+})
+
+test('the second click of a double click does not press what the next screen has in its place', async () => {
+  family({ pin: '2468' })
+  const { user } = renderApp('/')
+  await user.click(await button(/^Tom/))
+  fireEvent.click(await button('5'), { detail: 2 })
+  expect(screen.getByRole('status')).toHaveTextContent('Digits entered: 0')
+  await user.dblClick(await button('5'))
+  expect(screen.getByRole('status')).toHaveTextContent('Digits entered: 2')
+  await user.click(await button('Cancel'))
+  fireEvent.click(screen.getByRole('checkbox'), { detail: 2 })
+  expect(screen.getByRole('checkbox')).not.toBeChecked()
 })
 
 test('a PIN may be typed with Arabic or Hindi digits', async () => {

@@ -7,6 +7,7 @@ import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
 import { paths } from '@/config/paths'
 import { ApiError, needsHTTPS } from '@/lib/api-error'
+import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { errorLine } from '@/lib/error-words'
 import type { Schemas } from '@/lib/api.gen'
 import { authTexts } from '@/lib/texts/auth'
@@ -70,6 +71,7 @@ function LinkLogin({ linkKey }: { linkKey: string }) {
         look="primary"
         large
         disabled={link.isPending}
+        onClickCapture={ignoreRestOfDoubleClick}
         // It stays enabled during the login, because a disabled button would lose the focus.
         onClick={() => {
           if (login.isIdle || login.isError) login.mutate(linkKey)

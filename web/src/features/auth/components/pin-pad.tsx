@@ -3,6 +3,7 @@ import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { ApiError } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
+import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { errorLine } from '@/lib/error-words'
 import { isDigit, latinDigits } from '@/lib/language/digits'
 import { commonTexts } from '@/lib/texts/common'
@@ -94,13 +95,16 @@ export function PinPad({ picture, purpose, check, profile, onCancel }: PinPadPro
             type="button"
             className={styles.ok}
             aria-label={texts.submit}
+            onClickCapture={ignoreRestOfDoubleClick}
             onClick={submit}
           >
             <Check size={28} aria-hidden="true" />
           </button>
         </div>
         <div className={styles.screen}>
-          <Button onClick={onCancel}>{commonTexts.cancel}</Button>
+          <Button onClickCapture={ignoreRestOfDoubleClick} onClick={onCancel}>
+            {commonTexts.cancel}
+          </Button>
           <p>{texts.forgotten}</p>
         </div>
       </div>

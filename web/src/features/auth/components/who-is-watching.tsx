@@ -4,6 +4,7 @@ import { Button } from '@/components/ui/button'
 import { ProfilePicture } from '@/components/ui/profile-picture'
 import { hasCode } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
+import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { errorLine } from '@/lib/error-words'
 import { nameOf } from '@/lib/name-of'
 import { prefer, preferences } from '@/lib/preferences'
@@ -117,7 +118,7 @@ export function WhoIsWatching({ me, profiles }: Props) {
   return (
     <Entrance bare>
       <title>{commonTexts.pageTitle(texts.title)}</title>
-      <div className={styles.screen}>
+      <div className={styles.screen} onClickCapture={ignoreRestOfDoubleClick}>
         <h1>{texts.title}</h1>
         <ul className={styles.viewers}>
           {[person, ...profiles].map((viewer: Viewer) => (
