@@ -115,3 +115,16 @@ test('without a PIN, a child’s page waits for the parent’s answer in the bot
   await act(() => vi.advanceTimersByTimeAsync(2_000))
   await button('Account, Ada Lovelace')
 })
+
+test('a child’s page that has stopped asking does not say that it waits', async () => {
+  vi.useFakeTimers({ shouldAdvanceTime: true })
+  onTestFinished(() => void vi.useRealTimers())
+  login({ has_pin: false, profile: mia, scope: 'watch' })
+  const { user } = renderApp('/')
+  await user.click(await button(/^Ada/))
+  await screen.findByText(/to allow this in Telegram/)
+  vi.setSystemTime(Date.now() + 5 * 60_000)
+  await act(() => vi.advanceTimersByTimeAsync(2_000))
+  await screen.findByRole('alert')
+  expect(screen.queryByText(/to allow this in Telegram/)).toBeNull()
+})

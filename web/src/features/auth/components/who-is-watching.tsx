@@ -48,13 +48,15 @@ export function WhoIsWatching({ me, profiles }: Props) {
   const change = useSwitchProfile(enter)
 
   const [chosenAt, setChosenAt] = useState(0)
-  const waiting = hasCode(change.error, 'confirmation_required')
   const { mutate, variables, submittedAt } = change
+  // Afterwards the server's answer is shown, which says to choose the profile again.
+  const waiting =
+    hasCode(change.error, 'confirmation_required') && submittedAt - chosenAt <= ASK_FOR
   useEffect(() => {
-    if (!waiting || variables === undefined || submittedAt - chosenAt > ASK_FOR) return
+    if (!waiting || variables === undefined) return
     const timer = setTimeout(() => mutate(variables), ASK_EVERY)
     return () => clearTimeout(timer)
-  }, [waiting, mutate, variables, submittedAt, chosenAt])
+  }, [waiting, mutate, variables, submittedAt])
   // The note stays while the request is repeated.
   const repeating = change.isPending && asked === undefined && submittedAt - chosenAt >= ASK_EVERY
 
