@@ -11,7 +11,7 @@ import (
 var queryLimits = [][2]string{
 	{"maxwidth", "width"}, {"maxheight", "height"}, {"width", "width"}, {"height", "height"},
 	{"maxframerate", "videoframerate"}, {"videobitrate", "videobitrate"}, {"maxvideobitdepth", "videobitdepth"}, {"maxrefframes", "refframes"},
-	{"transcodingmaxaudiochannels", "audiochannels"}, {"audiochannels", "audiochannels"},
+	{"transcodingmaxaudiochannels", "audiochannels"}, {"audiochannels", "audiochannels"}, {"audiobitrate", "audiobitrate"},
 }
 
 // profileOfQuery returns the profile of an app that builds the address of a converted film itself. It plays no file

@@ -77,6 +77,7 @@ func TestOtherTracksGetTheClosestVersion(t *testing.T) {
 		{"copy-copy0-ts", 1, -1, "copy-copy1-ts"},
 		{"copy-copy1", 0, -1, "copy-stereo0"},
 		{"1080-dolby0", 2, -1, "1080-dolby2"},
+		{"1080-dolby0", 1, -1, "1080-stereo1"},
 		{"copy-copy0", 3, -1, "copy-stereo0of7"},
 		{"copy-copy0-ts", 0, 0, "720-copy0-burn0-ts"},
 		{"480-stereo0-burn0", 0, -1, "480-stereo0"},

@@ -9,7 +9,7 @@ import (
 
 // Delivered returns the facts of a version's fragments, without making any. The film must have the version's tracks.
 // The bit rate, level and reference frames of a converted picture are upper limits. With a copied picture, the whole
-// bit rate is that of the file.
+// bit rate is that of the file plus that of a converted sound.
 func Delivered(f facts.Facts, v playback.Version) facts.Facts {
 	f, _ = playback.WithoutCovers(f)
 	film := Film{facts: f, version: v}
@@ -28,7 +28,7 @@ func Delivered(f facts.Facts, v playback.Version) facts.Facts {
 		out.Bitrate += cmp.Or(sound.Bitrate, dolbyBitrate)
 	}
 	if film.copiesPicture() {
-		out.Bitrate = f.Bitrate
+		out.Bitrate = f.Bitrate + soundFormats[v.Sound].track.Bitrate
 	}
 	return out
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
@@ -31,6 +32,15 @@ func TestDeliveredAgreesWithFFprobe(t *testing.T) {
 		v, a := d.Video[0], d.Audio[0]
 		if want := fmt.Sprintf("%s %d %d %d %s %d", v.Codec, v.Width, v.Height, v.Level, a.Codec, a.Channels); got != want {
 			t.Errorf("%v: ffprobe finds %q, want %q", row, got, want)
+		}
+	}
+}
+
+func TestDeliveredBitrateHasTheConvertedSound(t *testing.T) {
+	film := facts.Facts{Bitrate: 199_000, Video: []facts.Track{{Codec: "h264", Width: 640, Height: 360}}, Audio: []facts.Track{{Codec: "aac", Channels: 6}}}
+	for version, want := range map[string]int64{"copy": 199_000, "copy-copy0": 199_000, "copy-dolby0": 839_000, "360-stereo0": 860_000} {
+		if got := hls.Delivered(film, must(playback.ParseVersion(version))(t)).Bitrate; got != want {
+			t.Errorf("%s has %d bits a second, want %d", version, got, want)
 		}
 	}
 }

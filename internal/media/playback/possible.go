@@ -47,14 +47,14 @@ func (p planner) possibleAt(height, burn int) (versions []Version) {
 }
 
 func (p planner) possibleSounds(height int) []Sound {
-	sounds := []Sound{Copy, Stereo, MP3, Dolby}
+	sounds := []Sound{Copy, Stereo, MP3}
 	switch {
 	case p.wish.Audio == None || p.audio.NoDecoder:
 		return []Sound{Copy}
 	case p.audio.Channels > 2:
 		sounds = []Sound{Copy, Dolby, Surround, Stereo, MP3}
 	case height != 0: // as in pictureSteps
-		sounds = []Sound{Stereo, MP3, Copy, Dolby}
+		sounds = []Sound{Stereo, MP3, Copy}
 	}
 	return slices.DeleteFunc(sounds, func(s Sound) bool { return s == MP3 && !p.converters.MP3 })
 }

@@ -178,7 +178,7 @@ func testJellyCon(f *proctest.Fixture) {
 	address := "/Videos/" + source.ID + "/master.m3u8?" + ids + session + "&DeviceId=" + a.deviceID + "&ApiKey=" + a.appToken +
 		"&SegmentContainer=ts&VideoCodec=h264&VideoBitrate=6000000&MaxWidth=1920&MaxVideoBitDepth=8&AudioCodec=ac3&TranscodingMaxAudioChannels=8&AudioBitrate=256000"
 	a.player().askAll(http.MethodHead + " " + address)
-	a.wantCodecs(a.player().playConverted(address), "mpegts h264 ac3")
+	a.wantCodecs(a.player().playConverted(address), "mpegts h264 aac") // the only converted AC-3 is 5.1
 	if !source.MediaStreams[3].IsExternal {
 		a.T.Error("the add-on would ask for burning in the text inside the film")
 	}

@@ -134,13 +134,14 @@ func (f Formats) takesTS() bool { return f.Container.Allows("ts") || f.Container
 // if the fault is in H.264 or stereo AAC from a converter, which nearly all devices decode.
 func (p *Profile) cost(r Request, f Formats, v playback.Version) (_ []int64, plays bool) {
 	out, copied := hls.Delivered(r.Film, v), v.Height == 0
+	out.Bitrate -= hls.StereoBitrate // apps offer the bit rates of the qualities, and a picture seldom needs all of its own
+	if copied {
+		out.Bitrate = r.Film.Bitrate // a converted sound alone is no reason to convert the picture
+	}
 	picture := p.streamProblems(f, pictureOf(out))
 	badSound := len(out.Audio) > 0 && !p.takesSound(r, f, out)
 	if (copied && len(picture) > 0) || (badSound && v.Sound != playback.Stereo) {
 		return nil, false
-	}
-	if !copied { // apps offer the bit rates of the qualities, and a picture seldom needs all of its own
-		out.Bitrate -= hls.StereoBitrate
 	}
 	tooLarge := slices.ContainsFunc(picture, func(reason string) bool { return reason == wrongSize || reason == wrongBitrate || reason == wrongLevel })
 	return []int64{

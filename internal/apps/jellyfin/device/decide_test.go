@@ -243,6 +243,10 @@ func TestChoiceAmongTranscodingProfiles(t *testing.T) {
 	const noAAC = `{"Type":"Video","Protocol":"hls","AudioCodec":"ac3,mp3","MaxAudioChannels":2}`
 	want(noAAC, "copy-lame0-ts", func(r *Request) { r.Converters.MP3 = true })
 	want(noAAC, "copy-stereo0-ts")
+	const onlyDolby = `{"Type":"Video","Protocol":"hls","AudioCodec":"ac3","MaxAudioChannels":8}`
+	want(onlyDolby, "copy-stereo0-ts", withSound("aac", 1))
+	want(onlyDolby, "copy-stereo0-ts", withSound("aac", 2))
+	want(onlyDolby, "copy-dolby0-ts", withSound("aac", 6))
 	wantDecision(t, `"Name":"Official Roku Client","TranscodingProfiles":[`+ts+","+mp4+`]`, "copy-stereo0-ts Container", matroska, withSound("flac", 2))
 }
 
@@ -254,6 +258,7 @@ func TestLimitsOfTheRequest(t *testing.T) {
 	wantDecision(t, "", "direct", bitrate(12_000_000))
 	wantDecision(t, "", "1080-copy0 ContainerBitrateExceedsLimit", bitrate(11_000_000), withSound("ac3", 6))
 	wantDecision(t, "", "720-stereo0 ContainerBitrateExceedsLimit", bitrate(4_000_000), withSound("ac3", 6))
+	wantDecision(t, "", "copy-dolby0 Container", bitrate(12_000_000), matroska, withSound("dts", 6))
 	wantDecision(t, "", "360-stereo0 ContainerBitrateExceedsLimit", bitrate(1))
 	wantDecision(t, "", "direct ContainerBitrateExceedsLimit", bitrate(1), noEncoder)
 	wantDecision(t, "", "copy-copy0 SubtitleCodec", inPlaylist)
