@@ -99,7 +99,7 @@ func (s *server) routes() (all []api.Mount) {
 	read("GET", "/playlists/{id}/items", withPlaylist(listPlaylistItems))
 	read("GET", "/playlists/{id}/users/{user}", withPlaylist(getPlaylistRights))
 	write("POST", "/playlists", createPlaylist)
-	write("POST", "/playlists/{id}", withPlaylist(updatePlaylist))
+	write("POST", "/playlists/{id} /items/{id}", withPlaylist(updatePlaylist))
 	write("POST", "/playlists/{id}/items", withPlaylist(addToPlaylist))
 	write("POST", "/playlists/{id}/items/{source}/move/{number}", withPlaylist(moveInPlaylist))
 	write("DELETE", "/playlists/{id}/items", withPlaylist(removeFromPlaylist))
@@ -133,7 +133,7 @@ func (s *server) routes() (all []api.Mount) {
 		"POST", "/useritems/{id}/userdata /users/{user}/items/{id}/userdata")
 
 	// docs/JELLYFIN.md has the reason for each route whose result is always empty.
-	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /shows/upcoming /studios /artists/{id}/similar
+	read("GET", `/items/{id}/intros /users/{user}/items/{id}/intros /shows/upcoming /studios /tags /artists/{id}/similar
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 		constant(object{"Items": []any{}, "TotalRecordCount": 0, "StartIndex": 0}))
 	read("GET", "/userviews/groupingoptions /users/{user}/groupingoptions /plugins", constant([]any{}))

@@ -259,6 +259,19 @@ func TestJellyfinInstantMix(t *testing.T) {
 	}
 }
 
+// Supersonic edits a playlist as an item, with all its fields.
+func TestOnlyAPlaylistIsRenamedAsAnItem(t *testing.T) {
+	srv := apitest.New(t, withJellyfin)
+	addMusic(srv, 0, "Elm/Iron/Crows/Metal")
+	app := quickConnect(srv, srv.Ada, 0, "phone")
+	ids := app.ids()
+	ids["list"] = decodeRaw[jellyfinItem](srv, app.request("POST", "/Playlists?Name=Loud&Ids="+ids["Elm"], nil)).ID
+	body := map[string]any{"Name": "Louder", "Overview": "For the car", "Genres": []string{}, "ProviderIds": map[string]string{}, "Tags": nil}
+	app.WantRaw(204, app.request("POST", "/Items/"+ids["list"], body))
+	app.WantRaw(404, app.request("POST", "/Items/"+ids["Elm"], body))
+	app.wantFields(ids, "/Items/{list}", "Name ChildCount", "Louder|1")
+}
+
 func TestPermissionsOfJellyfinSongs(t *testing.T) {
 	needs.NoRaceDetector(t)
 	h := apitest.NewHousehold(t)

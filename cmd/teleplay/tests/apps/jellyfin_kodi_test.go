@@ -163,7 +163,7 @@ func testJellyCon(f *proctest.Fixture) {
 	view := a.view(a.list(user+"/Views?format=json"), "tvshows").ID
 	series := a.want(user+"/Items"+query+"&Recursive=True&IncludeItemTypes=Series&ParentId="+view, "Series Coast")[0].ID
 	a.askAll(user+"/Items/Latest"+query, "/Shows/NextUp"+query, "/Genres"+query,
-		"/Years"+query, "/Artists/AlbumArtists"+query, "/playback/bitratetest?size=1000")
+		"/Years"+query, "/Tags"+query, "/Artists/AlbumArtists"+query, "/playback/bitratetest?size=1000")
 	a.wantKeys("/Shows/"+series+"/Seasons"+query, "", "Items", "Id Type SeriesId")
 	episode := a.want("/Shows/"+series+"/Episodes"+query, "S1E1", "S1E2", "S2E1")[1]
 	a.wantKeys(user+"/Items/"+episode.ID+"?format=json", "", "", "Id Type SeriesId ParentId UserData.Played UserData.PlaybackPositionTicks")

@@ -57,14 +57,14 @@ var jellyfinModels = map[string]string{
 		/items/{id}/localtrailers /users/{user}/items/{id}/localtrailers`,
 	"BaseItemDtoQueryResult": `/userviews /users/{user}/views /library/mediafolders /items /users/{user}/items /useritems/resume /users/{user}/items/resume
 		/shows/nextup /shows/{id}/seasons /shows/{id}/episodes /shows/upcoming /artists /artists/albumartists /genres /musicgenres /persons /studios /years
-		/videos/{id}/additionalparts /items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/instantmix /items/suggestions /users/{user}/suggestions
+		/tags /videos/{id}/additionalparts /items/{id}/intros /users/{user}/items/{id}/intros /items/{id}/instantmix /items/suggestions /users/{user}/suggestions
 		/songs/{id}/instantmix /albums/{id}/instantmix /artists/{id}/instantmix /playlists/{id}/instantmix
 		/artists/instantmix /musicgenres/instantmix /musicgenres/{name}/instantmix
 		/items/{id}/similar /movies/{id}/similar /shows/{id}/similar /albums/{id}/similar /artists/{id}/similar GET:/playlists/{id}/items
 		/livetv/programs/recommended /livetv/programs /livetv/channels /livetv/recordings`,
 	noBody: `POST:/displaypreferences/{name} /sessions/capabilities /sessions/capabilities/full /sessions/logout /videos/activeencodings
 		/users/configuration /users/{user}/configuration POST:/devices/options
-		/sessions/playing /sessions/playing/progress /sessions/playing/stopped /sessions/playing/ping
+		/sessions/playing /sessions/playing/progress /sessions/playing/stopped /sessions/playing/ping POST:/items/{id}
 		POST:/playlists/{id} POST:/playlists/{id}/items DELETE:/playlists/{id}/items /playlists/{id}/items/{source}/move/{number} DELETE:/items/{id}`,
 	notJSON: `/ /playback/bitratetest /items/{id}/images/{type} /items/{id}/images/{type}/{number} /items/{id}/file /items/{id}/download
 		/audio/{id}/main.m3u8 /audio/{id}/master.m3u8
@@ -147,7 +147,7 @@ func testKotlinModels(f *proctest.Fixture) {
 			body = report
 		case path == "/persons/{name}":
 			route = "GET /persons/Lead"
-		case strings.HasPrefix(path, "/playlists"), route == "DELETE /items/{id}":
+		case strings.HasPrefix(path, "/playlists"), path == "/items/{id}" && m.Method != "GET":
 			item, query, route = playlist, "?name=Mix&ids="+song, strings.ReplaceAll(route, "{source}", song)
 		case path == "/users/authenticatebyname":
 			body, app = fmt.Sprintf(`{"Username": "me", "Pw": %q}`, f.WatchPassword()), newJellyfinApp(f, f.URL, "Kotlin with a password", quotedHeader)
