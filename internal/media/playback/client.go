@@ -25,6 +25,9 @@ func (c Client) containerProblem(f facts.Facts) texts.Message {
 	if c.can(f.Container) {
 		return texts.Message{}
 	}
+	if c.can("slow-" + f.Container) {
+		return texts.New("This browser may take long to start {format} files", texts.Values{"format": displayName(f.Container)})
+	}
 	return texts.New("This device cannot open {format} files", texts.Values{"format": displayName(f.Container)})
 }
 

@@ -237,6 +237,18 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 	}
 }
 
+func TestFirefoxIsToldThatMatroskaStartsLate(t *testing.T) {
+	f, firefox := film("mkv", "h264", "aac", 2), playback.ParseClient("mp4,slow-mkv,h264,aac,hls")
+	p := playback.NewPlan(f, firefox, plain(f), playback.Converters{})
+	note := p.Steps[0].Reason.String() + " " + p.Advice.String()
+	if steps(p) != "direct!" || !strings.HasPrefix(note, "This browser may take long to start MKV files. Install ffmpeg") {
+		t.Errorf("without ffmpeg, got %q with the note %q", steps(p), note)
+	}
+	if got := steps(playback.NewPlan(f, firefox, plain(f), able)); got != "copy-copy0 copy-stereo0 1080-stereo0" {
+		t.Errorf("with ffmpeg, got %q", got)
+	}
+}
+
 func TestEachPlanAsksOnlyForWhatCanBeMade(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	pick := func(words string) string { all := strings.Split(words, ","); return all[r.IntN(len(all))] }

@@ -13,7 +13,7 @@ afterEach(() => void vi.unstubAllGlobals())
 
 test.each([
   ['Chrome', 'mp4,mkv,h264,aac,pgs,hls'],
-  ['Firefox', 'mp4,h264,aac,pgs,hls'],
+  ['Firefox', 'mp4,h264,aac,slow-mkv,pgs,hls'],
 ])('%s knows Matroska, and says %s', (name, can) => {
   browser(name, /mp4$|matroska|avc1.64|mp4a/, 'MediaSource')
   expect(abilities(true)).toBe(can)

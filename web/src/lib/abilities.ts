@@ -60,6 +60,7 @@ export const drawsPGS = () =>
 export function abilities(withSpeakers: boolean): string {
   const words = Object.keys(TYPES) as (keyof typeof TYPES)[]
   const others = {
+    'slow-mkv': isFirefox() && TYPES.mkv.some(knows),
     pgs: drawsPGS(),
     hls: hlsPlayer(),
     // With other times in the segments, WebKitGTK shows a still picture.
