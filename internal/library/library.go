@@ -196,14 +196,14 @@ const MaxPrepared = 20
 // nil = where the user has stopped.
 func (l *Library) Prepare(f teleplay.File, position *float64) {
 	if position == nil {
-		position = new(resumePosition(f))
+		position = new(ResumePosition(f))
 	}
 	l.o.Prepare(f, byteAtPosition(f, *position))
 }
 
-// resumePosition returns the playback position, in seconds, at which a player will start the file:
+// ResumePosition returns the playback position, in seconds, at which a player will start the file:
 // see Progress.Start. It is 0 if the user has not begun the file.
-func resumePosition(f teleplay.File) float64 {
+func ResumePosition(f teleplay.File) float64 {
 	if f.Progress == nil {
 		return 0
 	}

@@ -88,5 +88,5 @@ func (l *Library) Plan(
 
 // HeadStart reads ahead of a player that is starting a file from FileToSend. The position is that of Prepare.
 func (l *Library) HeadStart(f teleplay.File, position *float64) {
-	l.o.HeadStart(f, *cmp.Or(position, new(resumePosition(f))))
+	l.o.HeadStart(f, *cmp.Or(position, new(ResumePosition(f))))
 }

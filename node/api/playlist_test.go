@@ -103,10 +103,7 @@ func TestPlaylist(t *testing.T) {
 		t.Errorf("playlist.m3u differs from playlist.m3u8: %s", kodi)
 	}
 
-	dir := t.TempDir()
-	check.OK(t, os.Chmod(filepath.Dir(dir), 0o755)) // the players may run as another user, who must be able to read the playlist
-	file := filepath.Join(dir, "list.m3u8")
-	check.OK(t, os.WriteFile(file, []byte(list), 0o644))
+	file := saveForPlayers(t, []byte(list))
 	output := runPlayer(t, "mpv", "--no-config", "--vo=null", "--ao=null", "--quiet", "--term-playing-msg=title: ${media-title}", file)
 	var playedTitles []string
 	for _, m := range regexp.MustCompile(`(?m)^title: (.*)$`).FindAllStringSubmatch(output, -1) {
@@ -119,6 +116,42 @@ func TestPlaylist(t *testing.T) {
 	if got := takeOpened(); !slices.Equal(got, names) {
 		t.Errorf("VLC played the wrong files %q:\n%s", got, output)
 	}
+}
+
+func TestPlaylistOfAFileKeepsThePositionAndTheSubtitles(t *testing.T) {
+	srv := newTestServer(t, sameMachine, func(o *apitest.Options) {
+		o.Open = func(_ string, _ teleplay.File, r teleplay.Range) api.Stream {
+			return instantStream{bytes.NewReader(silentWAV()[r.Start:r.End()])}
+		}
+	})
+	token := srv.Login(srv.Ada).AccessToken
+	f := srv.Add(srv.Ada, teleplay.File{Name: "film.wav", Size: int64(len(silentWAV())), Duration: 1000})
+	_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, f.ID, teleplay.ProgressUpdate{Position: 209.7})
+	check.OK(t, err)
+	get := func(query string) apitest.Call { return apitest.GetWith(token, "/api/files/%d/playlist.m3u%s", f.ID, query) }
+	for query, want := range map[string]string{"": "start-time=209", "?start=0": "", "?start=7&subtitle=0": "start-time=7 sub-track=0"} {
+		options := regexp.MustCompile(`(?m)^#EXTVLCOPT:.*$`).FindAllString(string(srv.WantStatus(200, get(query)).Bytes), -1)
+		if got := strings.ReplaceAll(strings.Join(options, " "), "#EXTVLCOPT:", ""); got != want {
+			t.Errorf("%q gives the options %q, want %q", query, got, want)
+		}
+	}
+	for _, query := range []string{"?start=-1", "?start=1%0A", "?subtitle=100"} {
+		srv.WantError(422, "invalid", get(query))
+	}
+
+	output := runPlayer(t, "cvlc", "-vv", "--no-audio", "--no-video", saveForPlayers(t, srv.WantStatus(200, get("?subtitle=1")).Bytes), "vlc://quit")
+	if !strings.Contains(output, "starting at time: 209s") || strings.Contains(output, "unsafe option") {
+		t.Errorf("VLC has not taken the options:\n%s", output)
+	}
+}
+
+// saveForPlayers returns the path of a playlist that runPlayer's user can read.
+func saveForPlayers(t *testing.T, list []byte) string {
+	dir := t.TempDir()
+	check.OK(t, os.Chmod(filepath.Dir(dir), 0o755))
+	file := filepath.Join(dir, "list.m3u8")
+	check.OK(t, os.WriteFile(file, list, 0o644))
+	return file
 }
 
 // The tickets in a playlist expire late enough: after seven hours, the last of three films of three

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/url"
@@ -75,10 +76,19 @@ const maxPlaylist = 2000
 // .m3u8 as an HLS stream.
 func (rt ticketRoutes) filePlaylist(ctx context.Context, q *request, id int32) error {
 	f, err := q.view().File(ctx, id)
-	if err != nil {
+	start, track := q.queryInt("start", int(library.ResumePosition(f)), 0, 1<<31-1), q.queryInt("subtitle", -1, 0, maxTrack)
+	if err = cmp.Or(q.invalid, err); err != nil {
 		return err
 	}
-	return rt.writePlaylist(q, f.Name, []teleplay.File{f})
+	// Subtitle files cannot be named: VLC ignores input-slave in a playlist, and takes sub-file for a local path.
+	options := ""
+	if start > 0 {
+		options += fmt.Sprintf("#EXTVLCOPT:start-time=%d\n", start)
+	}
+	if track >= 0 {
+		options += fmt.Sprintf("#EXTVLCOPT:sub-track=%d\n", track)
+	}
+	return rt.writePlaylist(q, f.Name, options, f)
 }
 
 // folderPlaylist handles GET /api/folders/{id}/playlist.m3u8 and playlist.m3u: it returns a
@@ -98,14 +108,14 @@ func (rt ticketRoutes) folderPlaylist(ctx context.Context, q *request) error {
 	if len(files) > maxPlaylist {
 		name, files = fmt.Sprintf("%s (1-%d)", name, maxPlaylist), files[:maxPlaylist]
 	}
-	return rt.writePlaylist(q, name, files)
+	return rt.writePlaylist(q, name, "", files...)
 }
 
 // writePlaylist responds with a playlist for a player that cannot log in. Each URL contains a
 // ticket for its file. The ticket is valid for twice the time that it takes to play the list up to
 // the end of that file, but for at least 4 and at most 24 hours. The first files of unknown length are
-// prepared: then the next playlist has their length.
-func (rt ticketRoutes) writePlaylist(q *request, name string, files []teleplay.File) error {
+// prepared: then the next playlist has their length. options has the lines that stand before each URL.
+func (rt ticketRoutes) writePlaylist(q *request, name, options string, files ...teleplay.File) error {
 	var b strings.Builder
 	b.WriteString("#EXTM3U\n")
 	until, prepared, origin := 0.0, 0, rt.clientOrigin(q)
@@ -124,7 +134,7 @@ func (rt ticketRoutes) writePlaylist(q *request, name string, files []teleplay.F
 			seconds = *s
 		}
 		name := library.SafeFileName(f.Name)
-		fmt.Fprintf(&b, "#EXTINF:%d,%s\n%s/api/stream/%d/%s?ticket=%s\n", seconds, name, origin, f.ID, url.PathEscape(name), sealed)
+		fmt.Fprintf(&b, "#EXTINF:%d,%s\n%s%s/api/stream/%d/%s?ticket=%s\n", seconds, name, options, origin, f.ID, url.PathEscape(name), sealed)
 	}
 	h := &q.Response.Header
 	h.SetContentType("audio/x-mpegurl")

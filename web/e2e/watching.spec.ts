@@ -241,7 +241,7 @@ test('W15, a format for VLC: stats, a playlist and a stream link that need no lo
   await expect(toasts(page)).toContainText('Copied the link')
   const stranger = await request.newContext()
   for (const link of [
-    readFileSync(await download.path(), 'utf8').split('\n')[2] ?? '',
+    /^http.*/m.exec(readFileSync(await download.path(), 'utf8'))?.[0] ?? '',
     await clipboard(),
   ])
     expect(

@@ -2712,14 +2712,14 @@ export interface Operations {
   /** Get an M3U playlist with one file, for any player. Its URL needs no login for some hours. */
   'GET /api/files/{id}/playlist.m3u8': {
     path: { id: number }
-    query: undefined
+    query: { start?: number; subtitle?: number }
     body: undefined
     answer: undefined
   }
   /** Get the same playlist as playlist.m3u8. Kodi needs this one, because it treats each URL that ends with .m3u8 as HLS. */
   'GET /api/files/{id}/playlist.m3u': {
     path: { id: number }
-    query: undefined
+    query: { start?: number; subtitle?: number }
     body: undefined
     answer: undefined
   }

@@ -12,8 +12,8 @@ test.each([
   [
     'Linux; Android 14',
     5,
-    'intent://nas:8000/a?ticket=b#Intent;scheme=http;type=video/*;package=org.videolan.vlc;end',
+    'intent://nas:8000/a?ticket=b#Intent;scheme=http;type=video/*;package=org.videolan.vlc;l.position=209000;end',
   ],
 ])('the address that starts VLC on %s with %d touch points', (device, touchPoints, address) => {
-  expect(vlcAddress(`Mozilla/5.0 (${device})`, touchPoints)?.(link)).toBe(address)
+  expect(vlcAddress(`Mozilla/5.0 (${device})`, touchPoints)?.(link, 209)).toBe(address)
 })

@@ -15,9 +15,9 @@ export function vlcAddress(userAgent: string, touchPoints: number) {
     return (link: string) =>
       `vlc-x-callback://x-callback-url/stream?url=${encodeURIComponent(link)}`
   if (userAgent.includes('Android'))
-    return (link: string) => {
+    return (link: string, second: number) => {
       const [scheme = '', rest = ''] = link.split('://')
-      return `intent://${rest}#Intent;scheme=${scheme};type=video/*;package=org.videolan.vlc;end`
+      return `intent://${rest}#Intent;scheme=${scheme};type=video/*;package=org.videolan.vlc;l.position=${second * 1000};end`
     }
   return undefined
 }

@@ -1,6 +1,7 @@
 import { copyText } from '@/lib/copy-text'
 import { savePlaylist, streamLink, vlcAddress } from '@/lib/external-player'
 import type { MediaFile } from '@/lib/media-file'
+import { search } from '@/lib/request'
 import { externalTexts as texts } from '@/lib/texts/player'
 import { copyAndSay } from './copy'
 import { toast, toastError } from './toast'
@@ -11,15 +12,16 @@ const FRESH_FOR = 60_000
 let prepared: { id: number; until: number; link?: string } | undefined
 
 /** Starts VLC with a file. On a computer it saves a playlist instead, and says what to do with it. */
-export function playInVLC(file: MediaFile): void {
+export function playInVLC(file: MediaFile, second = file.start_at, subtitle?: number): void {
+  const start = Math.floor(second)
   const address = vlcAddress(navigator.userAgent, navigator.maxTouchPoints)
   if (!address) {
-    const saved = savePlaylist(`/api/files/${file.id}/playlist.m3u`, file.label)
-    saved.then(() => toast({ text: texts.playlistSaved }), toastError)
+    const path = `/api/files/${file.id}/playlist.m3u${search({ start, subtitle })}`
+    savePlaylist(path, file.label).then(() => toast({ text: texts.playlistSaved }), toastError)
     return
   }
   streamLink(file).then((link) => {
-    const run = () => location.assign(address(link))
+    const run = () => location.assign(address(link, start))
     // A browser starts another app only shortly after a press.
     if ('userActivation' in navigator && !navigator.userActivation.isActive)
       toast({ text: texts.linkReady, action: { label: texts.vlc, run } })

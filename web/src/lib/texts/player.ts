@@ -265,6 +265,7 @@ export const externalTexts = {
     'Copied the link. Any player can open it without a login, for at least four hours.',
   ),
   linkReady: t('The link is ready.'),
+  subtitleFile: t('VLC does not get this subtitle file. Download it, and add it in VLC.'),
   playlistSaved: t('Saved a playlist. Open it in VLC: a browser cannot start VLC on a computer.'),
 }
 

@@ -15,6 +15,7 @@ import { type Loaded, player } from '../engine/player'
 import { useThumbnail } from '../engine/use-thumbnail'
 import { run } from '../skin/commands'
 import { Controls } from '../skin/controls'
+import { leaveToVLC } from '../skin/menus'
 import { useHeldKey } from '../skin/use-held-key'
 import { useIdle } from '../skin/use-idle'
 import { useKeys } from '../skin/use-keys'
@@ -135,6 +136,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
           reason={whyGone(state)}
           file={file}
           onRetry={() => engine.send({ type: 'again' })}
+          onVLC={() => leaveToVLC(loaded)}
         />
       ) : atEnd ? (
         <FilmEnd key={file.id} held={panel === 'episodes'} onLeave={leave} />

@@ -1,7 +1,6 @@
 import { Download, FilmIcon, RotateCw } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { Button } from '@/components/ui/button'
-import { playInVLC } from '@/components/ui/external-player'
 import { Notice } from '@/components/ui/notice'
 import { focusables } from '@/lib/focus'
 import type { MediaFile } from '@/lib/media-file'
@@ -20,10 +19,18 @@ interface TroubleNoticeProps {
   reason?: string
   file: MediaFile
   onRetry?: () => void
+  onVLC?: () => void
 }
 
 /** Why a file cannot be shown, and what to do. The player stays. */
-export function TroubleNotice({ trouble, advice, reason, file, onRetry }: TroubleNoticeProps) {
+export function TroubleNotice({
+  trouble,
+  advice,
+  reason,
+  file,
+  onRetry,
+  onVLC,
+}: TroubleNoticeProps) {
   const exists = isUnplayable(trouble)
   const isPhotoOnTv = useTvLayout() && file.file_type === 'image'
   const { title, text } = wordsFor(trouble, file)
@@ -39,8 +46,8 @@ export function TroubleNotice({ trouble, advice, reason, file, onRetry }: Troubl
         title={title}
         actions={
           <>
-            {exists && file.file_type !== 'image' && (
-              <Button look="primary" onClick={() => playInVLC(file)}>
+            {exists && onVLC && (
+              <Button look="primary" onClick={onVLC}>
                 {externalTexts.vlc}
               </Button>
             )}

@@ -13,7 +13,7 @@ import { Menu } from '@/components/ui/menu'
 import type { MenuItem } from '@/components/ui/menu-panel'
 import { toast, toastError } from '@/components/ui/toast'
 import { chapterAt } from '@/lib/chapters'
-import { download } from '@/lib/download'
+import { download, saveFrom } from '@/lib/download'
 import { formatTime } from '@/lib/format'
 import { useStore } from '@/lib/store'
 import { externalTexts, keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
@@ -164,5 +164,9 @@ export function MoreMenu({
 /** Pauses a file, and passes it to VLC. */
 export function leaveToVLC({ file, engine }: Loaded): void {
   if (engine.state.playing && !engine.state.trouble) player.toggle()
-  playInVLC(file)
+  const { subtitle } = player.film.get()
+  playInVLC(file, engine.state.time, subtitle?.track)
+  if (subtitle?.file === undefined) return
+  const run = () => saveFrom(`/api/download/${subtitle.file}`)
+  toast({ text: externalTexts.subtitleFile, action: { label: playerTexts.download, run } })
 }
