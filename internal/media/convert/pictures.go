@@ -89,7 +89,7 @@ func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) 
 		return nil, cmp.Or(ctx.Err(), error(ErrBusy))
 	}
 	defer release()
-	b, err := s.output(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after)})
+	b, err := s.outputFrom(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after)}, f, at.seek)
 	if picture, damage := png.Decode(bytes.NewReader(b)); damage == nil { // a failure after the frame does not matter
 		return picture, nil
 	}

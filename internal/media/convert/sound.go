@@ -97,7 +97,7 @@ func (s *source) sound(ctx context.Context, f facts.Facts, keyframes []facts.Key
 	var gap atomic.Bool
 	in := s.input(f)
 	in.Open = withGaps(in.Open, &gap)
-	b, err := s.output(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after), Background: true})
+	b, err := s.outputFrom(ctx, ffmpeg.Command{Input: in, Before: strings.Fields(before), After: strings.Fields(after), Background: true}, f, seek)
 	const second = 2 * skips.SampleRate
 	missing := max(0, 2*int(length*skips.SampleRate+1)-len(b))
 	if gap.Load() && missing > second && (err == nil || isFilmsFault(err)) {

@@ -103,6 +103,14 @@ func (s *source) output(ctx context.Context, c ffmpeg.Command) ([]byte, error) {
 	return b, err
 }
 
+// outputFrom is output for a process that needs the film only from a film time on.
+func (s *source) outputFrom(ctx context.Context, c ffmpeg.Command, f facts.Facts, from float64) ([]byte, error) {
+	if err := hls.SkipTo(&c, s.reader(ctx), f, from); err != nil {
+		return nil, err
+	}
+	return s.output(ctx, c)
+}
+
 // probe answers a request of the kind Probe.
 func probe(ctx context.Context, s *source, _ Request) (Response, error) {
 	b, err := s.ffprobe(ctx)
@@ -221,6 +229,10 @@ func (s *source) newFilm(ctx context.Context) (film, error) {
 
 func (f hlsFilm) run(ctx context.Context, s *source, n int, out hls.Sink) error {
 	return f.Run(n, func(before, after []string, from float64) (io.ReadCloser, error) {
-		return s.service.o.Start(ctx, ffmpeg.Command{Input: s.input(f.facts), Before: before, After: after, Beside: f.inputsBeside(ctx, s, from)})
+		c := ffmpeg.Command{Input: s.input(f.facts), Before: before, After: after, Beside: f.inputsBeside(ctx, s, from)}
+		if err := hls.SkipTo(&c, s.reader(ctx), f.facts, from); err != nil {
+			return nil, err
+		}
+		return s.service.o.Start(ctx, c)
 	}, out)
 }

@@ -28,13 +28,9 @@ func (m *mp4) fragmentedDuration() float64 {
 		return 0
 	}
 	if m.end == 0 {
-		findLast(m.s, "moof\x00\x00\x00\x10mfhd", func(at int64) bool {
-			last, found := m.trackIn(m.moofAt(at-4), tracks[0])
-			if found {
-				m.end = tracks[0].clock(last.end)
-			}
-			return found
-		})
+		if last, found := m.lastMoof(tracks[0], m.s.Size); found {
+			m.end = tracks[0].clock(last.end)
+		}
 	}
 	if m.end == 0 { // the last moof is very large, or does not state its time
 		if entries := m.indexEntries(tracks[0]); len(entries) > 0 {
@@ -75,7 +71,7 @@ func (m *matroska) measureDuration() float64 {
 		lengths[m.number(e)] = cmp.Or(float64(m.s.Uint(m.s.Child(e, idFrameDuration)))/1e9, 0.04)
 	}
 	end, next := 0.0, m.s.Size // next is where the Cluster after this one begins
-	findLast(m.s, container.ClusterID, func(at int64) bool {
+	findLast(m.s, container.ClusterID, m.s.Size, func(at int64) bool {
 		if _, ok := m.s.ClusterTime(at); !ok {
 			return false
 		}
@@ -91,11 +87,11 @@ func (m *matroska) measureDuration() float64 {
 	return inRange(end-m.start, 0, maxSeconds)
 }
 
-// findLast calls found with each offset near the end of a file at which it has these bytes, the last one first,
+// findLast calls found with each offset near and before from at which a file has these bytes, the last one first,
 // until found returns true.
-func findLast(s *container.Scanner, pattern string, found func(at int64) bool) {
+func findLast(s *container.Scanner, pattern string, from int64, found func(at int64) bool) {
 	const step = 256 << 10
-	for end := s.Size; end > max(0, s.Size-maxTail); end -= step {
+	for end := from; end > max(0, from-maxTail); end -= step {
 		at := max(0, end-step)
 		b := s.Bytes(at, min(s.Size, end+int64(len(pattern))-1))
 		for i := len(b); i > 0; {

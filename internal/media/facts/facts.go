@@ -13,6 +13,8 @@ type Facts struct {
 	Start     float64 `json:"start,omitempty"`    // the file's own clock at film time 0, in seconds
 	Bitrate   int64   `json:"bitrate,omitempty"`  // the average of the whole file, in bits a second; 0 = unknown
 	Indexed   bool    `json:"indexed,omitempty"`  // whether Keyframes finds the keyframes
+	// Fragmented is true for an MP4 film whose beginning does not list its moofs. Players visit all of them before they start.
+	Fragmented bool `json:"fragmented,omitempty"`
 	// Streams is the number of all tracks, also of data and covers; 0 in Outdated facts. The files that are attached
 	// to a Matroska film do not count: they follow all tracks, and each would cost a download.
 	Streams int `json:"streams,omitempty"`

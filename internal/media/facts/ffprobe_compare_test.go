@@ -134,7 +134,7 @@ func compareWithFFprobe(t *testing.T, path string) facts.Facts {
 		}
 	}
 	if diff := cmp.Diff(want, ours, cmpopts.EquateApprox(0, 0.005), cmpopts.IgnoreFields(facts.Track{}, "CodecString"),
-		cmpopts.IgnoreFields(facts.Facts{}, "Container", "Start", "Duration", "Bitrate", "Indexed", "Chapters")); diff != "" {
+		cmpopts.IgnoreFields(facts.Facts{}, "Container", "Start", "Duration", "Bitrate", "Indexed", "Fragmented", "Chapters")); diff != "" {
 		t.Errorf("the tracks differ (-ffprobe +Read):\n%s", diff)
 	}
 	for i := range want.Chapters {

@@ -185,7 +185,7 @@ func (m *mp4) facts() (Facts, bool) {
 	}
 	if m.firstMoof.End != 0 {
 		f.Duration = m.fragmentedDuration()
-		f.Indexed = len(m.keyframes()) > 0
+		f.Indexed, f.Fragmented = len(m.keyframes()) > 0, len(m.video) > 0 && len(m.sidxEntries(m.video[0])) <= 1
 		for _, tracks := range [][]Track{f.Video, f.Audio} {
 			for i := range tracks {
 				tracks[i].Bitrate = 0 // the header was written before the film

@@ -1,19 +1,19 @@
 package facts
 
 import (
+	"iter"
+
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // moofTrack describes one track in a box moof. Its times are in the units of the track.
 type moofTrack struct {
-	time       int64 // when its first sample is shown
-	at         int64 // where its first sample is in the file
-	isKeyframe bool  // whether its first sample is one
-	isEarly    bool  // whether a sample is shown before it is decoded, which versions of ffmpeg treat differently
-	duration   int64
-	samples    []container.Sample
-	end        int64 // until when its last sample is shown
+	time     int64 // when its first sample is shown
+	isEarly  bool  // whether a sample is shown before it is decoded, which versions of ffmpeg treat differently
+	duration int64
+	samples  []container.Sample
+	end      int64 // until when its last sample is shown
 }
 
 // trackIn describes a track in a moof. It reports false if the box has no samples of the track, or does not state their time.
@@ -48,10 +48,11 @@ func (m *mp4) trackIn(moof container.Span, t *mp4Track) (f moofTrack, found bool
 				next, _ := list.Next()
 				shown := decoded + f.duration + next.Delay
 				if len(f.samples) == 0 {
-					f.time, f.at, f.isKeyframe = shown, at, next.Flags&0x1010000 == 0
+					f.time = shown
 				}
 				f.end = max(f.end, shown+next.Duration)
-				f.samples = append(f.samples, container.Sample{Time: shown, Duration: next.Duration, At: at, Size: next.Size})
+				isKeyframe := next.Flags&0x1010000 == 0
+				f.samples = append(f.samples, container.Sample{Time: shown, Duration: next.Duration, At: at, Size: next.Size, Keyframe: isKeyframe})
 				f.isEarly = f.isEarly || next.Delay < 0
 				at, f.duration = at+next.Size, f.duration+next.Duration
 			}
@@ -76,6 +77,23 @@ func (m *mp4) moofAt(at int64) container.Span {
 	return container.Span{}
 }
 
+// moofsBefore yields the offsets of the moofs that begin near and before an offset, the last one first.
+func (m *mp4) moofsBefore(end int64) iter.Seq[int64] {
+	return func(yield func(int64) bool) {
+		findLast(m.s, "moof\x00\x00\x00\x10mfhd", end, func(at int64) bool { return !yield(at - 4) })
+	}
+}
+
+// lastMoof returns the last moof of a track near and before an offset.
+func (m *mp4) lastMoof(t *mp4Track, end int64) (_ moofTrack, found bool) {
+	for at := range m.moofsBefore(end) {
+		if f, found := m.trackIn(m.moofAt(at), t); found {
+			return f, true
+		}
+	}
+	return moofTrack{}, false
+}
+
 // indexEntry is a moof in an index. Its time is in the units of its track.
 type indexEntry struct{ time, at int64 }
 
@@ -94,7 +112,7 @@ func (m *mp4) moofKeyframes(t *mp4Track) (keyframes []Keyframe) {
 		if i == 1 { // ffmpeg writes 0 for the first moof
 			shift = f.time - entry.time
 		}
-		if !found || !f.isKeyframe || f.isEarly || (i > 0 && f.time-entry.time != shift) {
+		if !found || !f.samples[0].Keyframe || f.isEarly || (i > 0 && f.time-entry.time != shift) {
 			return nil
 		}
 		if i == 0 {

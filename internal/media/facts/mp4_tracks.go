@@ -55,7 +55,7 @@ func (m *mp4) firstFrame(t *mp4Track) func() []byte {
 		s := m.s
 		at := cmp.Or(bigEndian(s.Content(s.Find(t.stbl, "stco"), 12), 8, 4), bigEndian(s.Content(s.Find(t.stbl, "co64"), 16), 8, 8))
 		if first, found := m.trackIn(m.firstMoof, t); found && at == 0 {
-			at = first.at
+			at = first.samples[0].At
 		}
 		return s.Head(at, s.Size, maxHeader)
 	}

@@ -25,7 +25,6 @@ func (f *Film) Args(n int) (before, after []string) { return f.args(f.firstAttem
 func (f *Film) args(a attempt) (before, after []string) {
 	// All filters see film time.
 	before = []string{"-copyts", "-itsoffset", fmt.Sprintf("%.6f", 0-f.facts.Start)}
-	// ffmpeg reads the header of each moof of a fragmented MP4. -use_mfra_for would spare that, but loses a moof after a seek.
 	if f.facts.Indexed { // the header says everything; other films need the limits with which ffprobe found their tracks
 		before = append(before, "-probesize", "500k", "-analyzeduration", "500k")
 	}

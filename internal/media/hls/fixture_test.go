@@ -38,6 +38,7 @@ type source struct {
 	facts     facts.Facts
 	keyframes []facts.Keyframe
 	input     ffmpeg.Input
+	file      io.ReaderAt
 	read      atomic.Int64 // bytes that processes have read
 	processes int
 	beside    func(f *hls.Film, from float64) []ffmpeg.Beside // may be nil
@@ -47,7 +48,7 @@ func open(t *testing.T, path string) *source {
 	t.Helper()
 	b := must(os.ReadFile(path))(t)
 	size := int64(len(b))
-	s := &source{facts: must(facts.Read(bytes.NewReader(b), size))(t)}
+	s := &source{facts: must(facts.Read(bytes.NewReader(b), size))(t), file: bytes.NewReader(b)}
 	s.input = ffmpeg.Input{Size: size, Open: func(_ context.Context, r teleplay.Range) (io.ReadCloser, error) {
 		return io.NopCloser(io.TeeReader(bytes.NewReader(b[r.Start:r.End()]), s)), nil
 	}}
@@ -122,6 +123,9 @@ func (s *source) run(t *testing.T, f *hls.Film, first, end int) (*output, error)
 		c := ffmpeg.Command{Input: s.input, Before: before, After: after}
 		if s.beside != nil {
 			c.Beside = s.beside(f, from)
+		}
+		if err := hls.SkipTo(&c, s.file, s.facts, from); err != nil {
+			return nil, err
 		}
 		return must(installed())(t).Start(t.Context(), c)
 	}, out)

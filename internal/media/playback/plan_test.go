@@ -38,7 +38,8 @@ func film(container, video, audio string, channels int, change ...func(*facts.Fa
 	return f
 }
 
-func noIndex(f *facts.Facts) { f.Indexed = false }
+func noIndex(f *facts.Facts)    { f.Indexed = false }
+func fragmented(f *facts.Facts) { f.Fragmented = true }
 
 func size(width, height int) func(*facts.Facts) {
 	return func(f *facts.Facts) { f.Video[0].Width, f.Video[0].Height = width, height }
@@ -105,6 +106,8 @@ func TestPlansOfFiveClients(t *testing.T) {
 		"a broadcast":   {film("ts", "h264", "aac", 2, noIndex), [5]string{picture, picture, picture, picture, "direct " + picture}},
 		"MKV, no index": {film("mkv", "h264", "aac", 2, noIndex), [5]string{picture + " direct!", picture, picture, picture, picture + " direct!"}},
 		"a late start":  {film("mp4", "h264", "aac", 2, func(f *facts.Facts) { f.Start = 600 }), [5]string{late, late, late, late, late}},
+		"a recording":   {film("mp4", "h264", "aac", 2, fragmented), [5]string{late, late, late, late, late}},
+		"a short one":   {film("mp4", "h264", "aac", 2, fragmented, func(f *facts.Facts) { f.Duration = 10 }), [5]string{all, all, all, all, all}},
 		"DivX": {film("avi", "mpeg4", "mp3", 2, noIndex, size(640, 352)),
 			[5]string{"360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0", "360-stereo0"}},
 		"a DVD": {film("ps", "mpeg2", "ac3", 6, noIndex, size(720, 576)),
