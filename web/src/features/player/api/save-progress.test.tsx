@@ -162,3 +162,20 @@ test.each([
   await progressSaved()
   expect(positions()).toEqual(want)
 })
+
+test.each([
+  ['still away', () => saveInOutage(1, 3)],
+  ['back', () => saveProgress(1, { position: 3, at })],
+])(
+  'an unsent end goes before a second viewing that begins while the server is %s',
+  async (_, save) => {
+    failure = unreachable()
+    saveProgress(1, { position: 600, completed: true, at })
+    await wait(0)
+    failure = undefined
+    await save()
+    expect(withUnsent(aFile(1)).start_at).toBe(3)
+    await wait(60_000)
+    expect(positions()).toEqual([600, 3])
+  },
+)

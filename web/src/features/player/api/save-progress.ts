@@ -45,9 +45,16 @@ export function saveProgress(id: number, place: Place, viewer = shownViewer.get(
   // The server does not save such a report, so it must not replace one that waits.
   if (place.keepalive) return void send(viewer, id, place).catch(() => undefined)
   const report = { id, place, follows: savedAt.has(id) && failures === 0 }
-  const others = unsentOf(viewer).filter((one) => one.id !== id)
+  // An end that waits carries the watched mark. It goes first, because the server ignores an older report.
+  const others = unsentOf(viewer).filter(
+    (one) => one.id !== id || (one.place.completed && !place.completed),
+  )
+  const end = others.find((one) => one.id === id)
   writeKept(viewer, 'places', [...others, report].slice(-MOST_KEPT))
-  const sent: Promise<unknown> = deliver(viewer, report).then(() => sending.delete(sent))
+  const delivered = end
+    ? deliver(viewer, end, true).then((failure) => failure ?? deliver(viewer, report))
+    : deliver(viewer, report)
+  const sent: Promise<unknown> = delivered.then(() => sending.delete(sent))
   sending.add(sent)
 }
 
@@ -65,7 +72,8 @@ export const isUnsent = (id: number) => unsentOf(shownViewer.get()).some((one) =
 
 /** Returns a file with the place that the server still lacks, unless it has a newer one. */
 export function withUnsent(file: MediaFile): MediaFile {
-  const place = unsentOf(shownViewer.get()).find(({ id }) => id === file.id)?.place
+  const reports = unsentOf(shownViewer.get()).filter(({ id }) => id === file.id)
+  const place = reports.pop()?.place
   if (!place?.at || place.at < (file.progress_updated ?? '')) return file
   return { ...file, start_at: place.completed ? 0 : Math.floor(place.position) }
 }
