@@ -1,5 +1,5 @@
 import { LoaderCircle, Play } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { type MouseEvent, useRef, useState } from 'react'
 import { ApiError, unreachable } from '@/lib/api-error'
 import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { useAway } from '@/lib/nodes'
@@ -39,7 +39,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
   const { file, media, engine, film, start } = loaded
   const playButton = useRef<HTMLButtonElement>(null)
   const byTouch = useRef(false)
-  // Until then, a click may be the rest of the double click that has opened the film.
+  // Until then, a press may be the rest of the double click that has opened the screen.
   const clickedOnce = useRef(false)
   const state = useStore(player.state)
   const { step, playing, trouble, ended } = state
@@ -85,6 +85,11 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       run(command)
     }
   }
+  function ignoreOpeningClick(event: MouseEvent) {
+    if (event.detail < 2 || clickedOnce.current) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
   const [aim, repeat] = useHeldKey()
   useKeys(onCommand, repeat)
   useThumbnail(media, file)
@@ -94,7 +99,10 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
       file={file}
       bare={idle}
       onPointerDownCapture={waking.onPointerDownCapture}
+      onMouseDownCapture={ignoreOpeningClick}
       onClickCapture={(event) => {
+        if (event.detail < 2) clickedOnce.current = true
+        ignoreOpeningClick(event)
         waking.onClickCapture(event)
         if (!event.defaultPrevented) ignoreRestOfDoubleClick(event)
       }}
@@ -113,8 +121,7 @@ export function MediaStage({ loaded }: { loaded: Loaded }) {
             taps.onPointerDown(event)
           }}
           onClick={(event) => {
-            if (event.detail < 2) clickedOnce.current = true
-            if (byTouch.current ? sideOf(event) !== 0 : !clickedOnce.current) return
+            if (byTouch.current && sideOf(event) !== 0) return
             player.toggle()
             if (!byTouch.current && event.detail === 2) run({ do: 'fullscreen' })
           }}

@@ -357,3 +357,15 @@ test('the rest of a double click from elsewhere does not reach the picture', asy
   fireEvent.click(screen.getByRole('button', { name: 'Skip intro' }), { detail: 1 })
   expect([2, 1].map(playsAfter)).toEqual([true, false])
 })
+
+test('the rest of a double click from elsewhere reaches no control', async () => {
+  await watch()
+  const next = await screen.findByRole('button', { name: 'Next episode' })
+  const forward = screen.getByRole('button', { name: 'Forward 10 seconds' })
+  const bar = screen.getByRole('slider', { name: 'Seek' })
+  const { time } = player.state.get()
+  expect(fireEvent.mouseDown(bar, { detail: 2 })).toBe(false)
+  for (const button of [forward, next]) fireEvent.click(button, { detail: 2 })
+  expect([playing(), player.state.get().time]).toEqual([1, time])
+  expect(fireEvent.mouseDown(bar, { detail: 1 })).toBe(true)
+})

@@ -11,7 +11,7 @@ import styles from './stage.module.css'
 
 interface StageProps extends Pick<
   ComponentProps<'main'>,
-  'onPointerDownCapture' | 'onClickCapture' | 'onClick'
+  'onPointerDownCapture' | 'onMouseDownCapture' | 'onClickCapture' | 'onClick'
 > {
   file: MediaFile
   children: ReactNode
