@@ -212,19 +212,23 @@ test('another node gets the film’s ticket, for it gets no cookies', async () =
   expect(media.currentTime).toBe(77)
 })
 
-test('no node answers: says so, though the film plays on with what it has', async () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'], shouldAdvanceTime: true })
-  const { play, at } = await open(aFile(1))
-  play()
-  at(77)
-  server.use(unreachable('GET /health'))
-  act(() => void vi.advanceTimersByTime(1_000))
-  expect(await screen.findByText(/^Can’t reach TelePlay\. Your film/)).toBeInTheDocument()
-  server.use(answer('GET /health', { status: 'healthy' }))
-  act(() => void vi.advanceTimersByTime(1_000))
-  await waitFor(() => expect(screen.queryByText(/Can’t reach TelePlay/)).toBeNull())
-  vi.useRealTimers()
-})
+test.each(['plays on', 'is paused'])(
+  'no node answers: a film that %s says so, until one is back',
+  async (how) => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'], shouldAdvanceTime: true })
+    const { play, pause, at } = await open(aFile(1))
+    play()
+    at(77)
+    server.use(unreachable('GET /health'))
+    act(() => void vi.advanceTimersByTime(1_000))
+    expect(await screen.findByText(/^Can’t reach TelePlay\. Your film/)).toBeInTheDocument()
+    if (how === 'is paused') pause()
+    server.use(answer('GET /health', { status: 'healthy' }))
+    act(() => void vi.advanceTimersByTime(1_000))
+    await waitFor(() => expect(screen.queryByText(/Can’t reach TelePlay/)).toBeNull())
+    vi.useRealTimers()
+  },
+)
 
 /** The server has the first tenth of a file of 1,000 bytes. */
 const firstTenth = (more = {}) =>

@@ -336,8 +336,8 @@ export function playNative(
       tick()
       activity.tick(state)
       if (film && !state.ended && !state.trouble) reporter.open(placeOf(state))
-      // An element tells of a node that is gone when its bytes are long used up.
-      if (state.playing) void nodes.look()
+      // An element tells of a node that is gone when its bytes are long used up, and never of one that is back.
+      if (state.playing || nodes.away) void nodes.look()
     }, 1_000)
   }
   if (whenSeen && document.hidden)
