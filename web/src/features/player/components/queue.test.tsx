@@ -317,3 +317,29 @@ test('removing the song before the present one does not scroll, and leaves no fo
   act(() => player.next())
   expect(scrolls()).toBe(1)
 })
+
+test('a song that is added before the queue is restored does not replace it', async () => {
+  await listen()
+  cleanup()
+  forgetViewer()
+  server.use(http.get('/api/files', () => failure(503, 'catalog_down')))
+  const { client } = renderApp('/settings')
+  await waitFor(() => expect(client.getQueryState(['kept-queue'])?.status).toBe('error'))
+  serve()
+  act(() => void player.addSongs([song(3)], 'last'))
+  await waitFor(() => expect(player.kept.music?.queue.songs).toHaveLength(5))
+  await act(() => client.refetchQueries({ queryKey: ['kept-queue'] }))
+  await wantWaiting([3, 1, 4, 2, 3])
+})
+
+test.each([
+  ['long audio continues', 800, 42],
+  ['a song starts again', 200, 0],
+])('%s if Play is pressed while the player has it', async (_, duration, want) => {
+  await openSettings()
+  const songs = [{ ...song(1), duration }]
+  act(() => player.playSongs(songs, 0))
+  act(() => player.seek(42))
+  act(() => player.playSongs(songs, 0))
+  expect(player.state.get().time).toBe(want)
+})

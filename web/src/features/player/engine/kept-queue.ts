@@ -1,10 +1,12 @@
+import { toast, toastError } from '@/components/ui/toast'
 import { isBook, type MediaFile } from '@/lib/media-file'
 import { readKept, writeKept } from '@/lib/preferences'
+import { playerTexts } from '@/lib/texts/player'
 import { shownViewer } from '@/lib/viewer'
 import { readPlace } from '../api/newer-place'
 import { progressSaved, withUnsent } from '../api/save-progress'
 import { filesWithIDs } from '../api/songs'
-import { fromStored, type Queue, type StoredQueue, storedOf } from '../core/queue'
+import { fromStored, LONGEST, type Queue, type StoredQueue, storedOf } from '../core/queue'
 
 export interface Music {
   queue: Queue
@@ -49,6 +51,20 @@ export class KeptQueue {
     this.known = false
   }
 
+  /** Reports whether the browser has a queue that this page has not restored yet. */
+  isUnread(): boolean {
+    const viewer = shownViewer.get()
+    return !this.known && viewer !== undefined && Boolean(readKept(viewer, 'queue'))
+  }
+
+  /** Restores the queue now, and then makes a change that would otherwise replace it. */
+  whenRead(change: () => void): void {
+    const viewer = shownViewer.get()
+    this.restore(AbortSignal.timeout(30_000)).then(() => {
+      if (viewer === shownViewer.get()) change()
+    }, toastError)
+  }
+
   async restore(signal: AbortSignal): Promise<void> {
     const viewer = shownViewer.get()
     if (viewer === undefined || this.known) return
@@ -58,6 +74,13 @@ export class KeptQueue {
     this.music = music
     this.known = true
   }
+}
+
+/** Reports whether songs fit into a queue of a length. If not, it tells the viewer. */
+export function hasRoom(length: number, songs: MediaFile[]): boolean {
+  const fits = length + songs.length <= LONGEST
+  if (!fits) toast({ text: playerTexts.queueFull(LONGEST), failure: true })
+  return fits
 }
 
 async function read(stored: StoredQueue & { time: number }, signal: AbortSignal) {

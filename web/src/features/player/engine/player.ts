@@ -12,7 +12,6 @@ import { isLaterPart, isSameEpisode } from '../core/episodes'
 import { type Playback, startOf } from '../core/playback'
 import {
   following,
-  LONGEST,
   NO_QUEUE,
   placeAfter,
   type Queue,
@@ -27,7 +26,7 @@ import { countEpisode } from './attention'
 import { AudioChapters, fitSpeed, isResumable, isSameBook } from './audio'
 import { hasAirPlay, makeElement, unlockElements } from './elements'
 import { Film, NO_FILM } from './film'
-import { KeptQueue } from './kept-queue'
+import { hasRoom, KeptQueue } from './kept-queue'
 import { startAfter, unload } from './loaded'
 import { listenToMediaKeys } from './media-keys'
 import { showFile, showState } from './media-session'
@@ -101,11 +100,9 @@ export class Player {
   addSongs(songs: MediaFile[], where: 'next' | 'last'): boolean {
     const { music } = this.kept
     const loaded = this.queue.get().songs.length
-    if ((loaded || (music?.queue.songs.length ?? 0)) + songs.length > LONGEST) {
-      toast({ text: playerTexts.queueFull(LONGEST), failure: true })
-      return false
-    }
-    if (loaded > 0) {
+    if (!hasRoom(loaded || (music?.queue.songs.length ?? 0), songs)) return false
+    if (this.kept.isUnread()) this.kept.whenRead(() => this.addSongs(songs, where))
+    else if (loaded > 0) {
       this.changeQueue((queue) => withSongs(queue, songs, where))
       if (this.isOver()) this.next()
     } else if (music) this.kept.set({ ...music, queue: withSongs(music.queue, songs, where) })
@@ -231,10 +228,10 @@ export class Player {
     return ended || trouble !== undefined
   }
 
-  /** The second at which a file of the queue starts. A book that plays on by itself leaves nothing out. */
+  /** The second at which a file of the queue starts. A book that plays on, or a file that repeats, leaves nothing out. */
   private placeIn(file: MediaFile, byItself = false): number {
     const now = this.current.get()?.file
-    const restarts = isSameBook(file, now) ? byItself : now?.id === file.id
+    const restarts = byItself && (isSameBook(file, now) || now?.id === file.id)
     return restarts ? 0 : (this.kept.places.get(file.id) ?? file.start_at)
   }
 
