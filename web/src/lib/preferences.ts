@@ -197,7 +197,7 @@ function forgetKept(): void {
 }
 
 /** The values that one tab keeps, also when it is reloaded. */
-type TabKey = 'left' | 'history' | 'language'
+type TabKey = 'left' | 'history' | 'language' | 'film'
 
 export const readTab = (key: TabKey) =>
   withStorage((): unknown => JSON.parse(sessionStorage.getItem(`teleplay-${key}`) ?? 'null'))

@@ -39,9 +39,14 @@ export function StepNote({ step }: { step: Step }) {
   )
 }
 
-/** Says that the film goes on where it was left. */
+/** In seconds. At the highest speed, a film gets less far while a brief note is shown. */
+const NEAR_START = 30
+
+/** Says that the film goes on where it was left, until it is somewhere else. */
 export function ResumeNote({ from, onRestart }: { from: number; onRestart: () => void }) {
   const [shown, setShown] = useBriefly()
+  const { time } = useStore(player.state)
+  if (shown && Math.abs(time - from) > NEAR_START) setShown(false)
   if (!shown) return null
   return (
     <Note>

@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { http } from 'msw'
 import { expect, test, vi } from 'vitest'
 import * as links from '@/lib/external-player'
@@ -6,6 +6,7 @@ import { aFile } from '@/testing/fixtures'
 import { open, saved, stream } from '@/testing/player'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, failure, hanging, server, unreachable } from '@/testing/server'
+import { player } from '../engine/player'
 
 vi.mock('../api/ticket', () => ({
   keepTicket: async (_id: number, _signal: AbortSignal, keep: (ticket: string) => void) => {
@@ -64,6 +65,29 @@ test('resumes where it was left, says so, and can start over', async () => {
   await user.click(screen.getByRole('button', { name: 'Start over' }))
   expect(media.currentTime).toBe(0)
   expect(screen.queryByText('Resumed at 2:05')).toBeNull()
+})
+
+test('the note about the resumed place goes when the film is somewhere else', async () => {
+  await open(aFile(1, { start_at: 125 }))
+  act(() => player.seek(300))
+  expect(screen.queryByText('Resumed at 2:05')).toBeNull()
+})
+
+test.each([
+  ['its place', 550, 550],
+  ['the beginning, if it was finished elsewhere', 600, 0],
+])('a reload in the last minutes of a film returns to %s', async (_, last_pos, want) => {
+  const { play, at, opens } = await open(aFile(1))
+  opens()
+  play()
+  at(550)
+  fireEvent(window, new Event('pagehide'))
+  const watched = aFile(1, { completed: true, start_at: 0, last_pos })
+  for (const start of [want, 0]) {
+    cleanup()
+    await open(watched)
+    expect(player.state.get().time).toBe(start)
+  }
 })
 
 test.each([

@@ -13,6 +13,7 @@ import { useDelayed } from '@/lib/use-delayed'
 import { fileQuery } from '../api/file'
 import { openFile, showAgain } from '../engine/opening'
 import { player } from '../engine/player'
+import { afterReload } from '../engine/reloaded'
 import { BackLink } from './back-link'
 import { DocumentStage } from './document-stage'
 import { ImageStage } from './image-stage'
@@ -150,10 +151,11 @@ function usePlayerScreen(
 
   const open = useEffectEvent(() => {
     if (file === undefined) return
+    const placed = afterReload(file)
     if (!shown) player.leaveScreen()
-    else if (router.state.location.state.opened && startAt === undefined) showAgain(file)
+    else if (router.state.location.state.opened && startAt === undefined) showAgain(placed)
     else {
-      openFile(file, startAt)
+      openFile(placed, startAt)
       if (startAt !== undefined || file.file_type === 'audio') setAddress(file.id)
     }
   })
