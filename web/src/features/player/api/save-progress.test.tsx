@@ -164,17 +164,19 @@ test.each([
 })
 
 test.each([
-  ['still away', () => saveInOutage(1, 3)],
-  ['back', () => saveProgress(1, { position: 3, at })],
+  ['still away', unreachable()],
+  ['back', undefined],
 ])(
   'an unsent end goes before a second viewing that begins while the server is %s',
-  async (_, save) => {
+  async (_, then) => {
     failure = unreachable()
     saveProgress(1, { position: 600, completed: true, at })
     await wait(0)
-    failure = undefined
-    await save()
+    failure = then
+    saveProgress(1, { position: 3, at })
     expect(withUnsent(aFile(1)).start_at).toBe(3)
+    await wait(0)
+    failure = undefined
     await wait(60_000)
     expect(positions()).toEqual([600, 3])
   },
