@@ -59,7 +59,8 @@ func (r workReader) filterMatcher(q teleplay.FileQuery) (_ func(*indexedWork) bo
 	}
 	below, ofChild := parts[0], map[int32]*store.FolderTree{} // for all folders, the first part has no Tops
 	takesAnyFile := below.Tops == nil && q.MinSize == 0 && q.MaxSize == nil
-	var isBelow map[int32]bool // asking the tree for each work is slower
+	seesAllBelow := below.Tops != nil && r.view.Child == nil // Parts has checked the folder, and a share includes all below it
+	var isBelow map[int32]bool                               // asking the tree for each work is slower
 	if below.Tops != nil {
 		folders := below.Tree.Subtree(below.Tops...)
 		isBelow = make(map[int32]bool, len(folders))
@@ -83,7 +84,7 @@ func (r workReader) filterMatcher(q teleplay.FileQuery) (_ func(*indexedWork) bo
 		for i, f := range w.files {
 			f.ForChild = r.view.Child != nil && ofChild[f.Owner].HasFile(f.ID)
 			hasSize := w.lengths[i].largest >= q.MinSize && (q.MaxSize == nil || w.lengths[i].smallest <= *q.MaxSize)
-			if hasSize && (below.Tops == nil || isBelow[f.Folder]) && r.view.SeesFile(f) {
+			if hasSize && (below.Tops == nil || isBelow[f.Folder]) && (seesAllBelow || r.view.SeesFile(f)) {
 				return true
 			}
 		}

@@ -28,25 +28,26 @@ type workIndex struct {
 
 // indexedWork has the values by which lists select and sort a work.
 type indexedWork struct {
-	sketch fulltext.Sketch // of text and names
+	// A search reads these of each work, so they lie together.
+	id, owner int32
+	kind      teleplay.WorkKind
+	year      int
+	text      string          // its titles and its artist, in the form that fulltext.Text returns
+	files     []store.FileRef // one playable file from each folder that has some, for each part
+	lengths   []fileLengths   // of the files for which each of these stands
 
-	id, owner             int32
-	kind                  teleplay.WorkKind
+	sketch                fulltext.Sketch // of text and names
 	title, artist         string
-	year                  int
 	rating                float64 // of the audience
 	ageRating             string
 	minAge                *int
 	genres                []string
-	text                  string // its titles and its artist, in the form that fulltext.Text returns
 	names                 string // see readNames
 	collection            string
 	titleWords            works.Words
 	titleSort, artistSort []byte
 	added                 time.Time
-	files                 []store.FileRef // one playable file from each folder that has some, for each part
-	lengths               []fileLengths   // of the files for which each of these stands
-	length                float64         // in seconds; only the copies that asSeen makes have it
+	length                float64 // in seconds; only the copies that asSeen makes have it
 	titleLetter           string
 	artistLetter          string
 	isBare                bool // see bare
