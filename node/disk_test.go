@@ -181,7 +181,7 @@ func TestHeadAndIndexArePinnedOnDisk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, s := filmWithIndex()
 		runWithDisk(t, t.TempDir(), s, func(e *node.Engine, disk *cache.Disk) {
-			e.Prepare(f, 20*mib)
+			e.Prepare(f, 20)
 			synctest.Wait()
 			if q := disk.Stats(); q.Chunks != 7 || q.Pinned/mib != 4 {
 				t.Errorf("the engine has the statistics %+v, want 7 chunks on the disk, 4 of them pinned", q)

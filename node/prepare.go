@@ -1,12 +1,15 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"math"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/filmindex"
+	"github.com/teleplay/teleplay/internal/media/headstart"
 	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -19,34 +22,35 @@ const (
 	// maxPreparing is how many films may be prepared at once, for example when a user sends a whole
 	// season to the bot. For further films nothing is fetched in advance.
 	maxPreparing = 32
+	// maxLikelyChunks limits what a film costs that nobody may play. An MP4 of three hours has an index of about 8 MB.
+	maxLikelyChunks = 16
 )
 
 // Prepare fetches in advance what a player of file f requests first: the beginning and the index of
-// the film, which are pinned in the cache. If at is above 0, it is a position in the file in bytes.
-// Then Prepare also fetches the chunk at this position, the chunk before it and the chunk after it.
+// the film, which are pinned in the cache. If second is above 0, Prepare also fetches the first pictures there.
 // Prepare returns at once and works in the background. It does nothing if too many films are being
 // prepared.
 //
 // The catalog does not store where the index is, because finding it in the film takes only a few
 // reads.
-func (e *Engine) Prepare(f teleplay.File, at int64) {
-	e.PrepareAndDetect(f, at, nil)
+func (e *Engine) Prepare(f teleplay.File, second float64) {
+	e.PrepareAndDetect(f, second, nil)
 }
 
 // PrepareAndDetect does the same as Prepare, and also finds out the type and the length of the file
 // from its bytes. Then it calls found, in the background. It does not call found if the preparation
 // fails or if too many films are being prepared.
-func (e *Engine) PrepareAndDetect(f teleplay.File, at int64, found func(teleplay.Detected)) {
+func (e *Engine) PrepareAndDetect(f teleplay.File, second float64, found func(teleplay.Detected)) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.startPreparation(f, at, math.MaxInt, found, func(int) {})
+	e.startPreparation(f, second, math.MaxInt, found, func(int) {})
 }
 
 // startPreparation prepares a film in the background and fetches at most budget chunks for it, not
 // counting the first chunk of the film. Then it calls end with the unused part of the budget. If
 // found is not nil, it calls found as PrepareAndDetect does. The caller holds Engine.mu; end may be
 // called with and without the lock.
-func (e *Engine) startPreparation(f teleplay.File, at int64, budget int, found func(teleplay.Detected), end func(unused int)) {
+func (e *Engine) startPreparation(f teleplay.File, second float64, budget int, found func(teleplay.Detected), end func(unused int)) {
 	if f.Size <= 0 || e.closed || e.preparing >= maxPreparing {
 		end(budget)
 		return
@@ -56,7 +60,10 @@ func (e *Engine) startPreparation(f teleplay.File, at int64, budget int, found f
 		ctx, cancel := context.WithTimeout(context.Background(), prepareTimeout)
 		defer cancel()
 		prep := preparation{ctx, e, f, budget}
-		err := prep.run(at)
+		err := prep.pinIndex()
+		if err == nil && second > 0 {
+			err = prep.fetchPictures(second)
+		}
 		if err == nil && found != nil {
 			var d length.Found
 			if d, err = length.Find(seekable.New(f, prep.load), teleplay.File{Size: f.Size}, nil); err == nil {
@@ -73,14 +80,50 @@ func (e *Engine) startPreparation(f teleplay.File, at int64, budget int, found f
 	})
 }
 
-func (prep *preparation) run(at int64) error {
-	if size := prep.file.Size; at > 0 && at < size {
-		around := teleplay.Range{Start: max(0, at-teleplay.ChunkSize)}
-		around.Length = min(size, at+teleplay.ChunkSize+1) - around.Start
-		if err := prep.eachChunk(around, func(teleplay.FileChunk, *teleplay.Chunk) {}); err != nil {
-			return err
-		}
+// PrepareLikely is like Prepare, but also fetches the first pictures of the beginning, which players examine before they resume.
+// It returns when they have arrived, or when ctx ends.
+func (e *Engine) PrepareLikely(ctx context.Context, f teleplay.File, second float64) error {
+	ctx, cancel := context.WithTimeout(ctx, prepareTimeout)
+	defer cancel()
+	prep := preparation{ctx, e, f, maxLikelyChunks}
+	if err := prep.pinIndex(); err != nil {
+		return err
 	}
+	return prep.fetchPictures(max(second, 0), 0)
+}
+
+// fetchPictures fetches what a player reads before it shows each of some seconds.
+func (prep *preparation) fetchPictures(seconds ...float64) (err error) {
+	f := prep.file
+	var keyframes []facts.Keyframe
+	if f.Kind == teleplay.Video {
+		index := preparation{prep.ctx, prep.engine, f, min(prep.budget, 2)} // a fragmented MP4 must not be read chunk after chunk
+		keyframes = headstart.Keyframes(seekable.New(f, index.load), f)
+	}
+	for _, second := range seconds {
+		r := headstart.FirstPictures(f, keyframes, second)
+		if len(keyframes) == 0 && second > 0 {
+			r = estimatedPlace(f, second)
+		}
+		err = cmp.Or(err, prep.eachChunk(r, func(teleplay.FileChunk, *teleplay.Chunk) {}))
+	}
+	return err
+}
+
+// estimatedPlace returns three chunks around a second, as if all seconds of the file had the same size. It returns
+// nothing if the length is unknown, or if the second is beyond it.
+func estimatedPlace(f teleplay.File, second float64) teleplay.Range {
+	duration := cmp.Or(f.Duration, cmp.Or(f.Progress, &teleplay.Progress{}).Duration)
+	if second >= duration {
+		return teleplay.Range{}
+	}
+	at := int64(float64(f.Size) * (second / duration))
+	start := max(0, at-teleplay.ChunkSize)
+	return teleplay.Range{Start: start, Length: min(f.Size, at+teleplay.ChunkSize+1) - start}
+}
+
+// pinIndex fetches and pins the beginning and the index.
+func (prep *preparation) pinIndex() error {
 	ranges, err := filmindex.Index(seekable.New(prep.file, prep.load), prep.file.Size)
 	if err != nil {
 		return err

@@ -3,6 +3,7 @@ package node_test
 import (
 	"context"
 	"encoding/binary"
+	"math"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -25,6 +26,7 @@ func mp4WithIndex(movie, index int) (teleplay.File, *source) {
 		return append(binary.BigEndian.AppendUint32(nil, uint32(size)), kind...)
 	}
 	f := file(int64(movie + index))
+	f.Kind, f.Duration = teleplay.Video, float64(f.Size)/mib
 	head := slices.Concat(box(16, "ftyp"), []byte("isom\x00\x00\x02\x00"), box(movie-16, "mdat"))
 	return f, &source{fetch: func(_ context.Context, c call) error {
 		b := make([]byte, c.size)
@@ -43,19 +45,21 @@ func mp4WithIndex(movie, index int) (teleplay.File, *source) {
 // given position, each once and less urgently than any player's request.
 func TestPrepare(t *testing.T) {
 	for name, c := range map[string]struct {
-		at   int64
-		want []int
+		second float64
+		want   []int
 	}{
-		"from the beginning": {0, []int{0, 37, 38, 39}},
-		"from the middle":    {20*mib + 5, []int{0, 19, 20, 21, 37, 38, 39}},
-		"from the end":       {40*mib - 1, []int{0, 37, 38, 39}},
+		"from the beginning":   {0, []int{0, 37, 38, 39}},
+		"from the middle":      {20.1, []int{0, 19, 20, 21, 37, 38, 39}},
+		"from the end":         {39.99, []int{0, 37, 38, 39}},
+		"beyond the end":       {1e300, []int{0, 37, 38, 39}},
+		"before the beginning": {-1, []int{0, 37, 38, 39}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f, s := filmWithIndex()
 				e := engine(t, s)
 				for range 3 {
-					e.Prepare(f, c.at)
+					e.Prepare(f, c.second)
 					synctest.Wait()
 				}
 				got := s.indexes()
@@ -70,6 +74,71 @@ func TestPrepare(t *testing.T) {
 				}
 				if q := e.Stats(); q.Held != 0 || q.Running+q.Queued != 0 {
 					t.Errorf("after the preparations the engine still uses memory or has fetches: %+v", q)
+				}
+			})
+		})
+	}
+}
+
+// unevenFilm returns a Matroska file of 80 seconds and 40 MiB, and its source. Its keyframe n is at the second 5n and
+// at n² / 8 MiB, and its index is in the last chunk.
+func unevenFilm() (teleplay.File, *source) {
+	number := func(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }
+	element := func(id string, children ...[]byte) []byte {
+		content := slices.Concat(children...)
+		return slices.Concat([]byte(id), number(1<<56|uint64(len(content))), content)
+	}
+	const cuesID, cuesAt = "\x1c\x53\xbb\x6b", 39 * mib
+	body := make([]byte, cuesAt)
+	copy(body, slices.Concat(
+		element("\x11\x4d\x9b\x74", element("\x4d\xbb", element("\x53\xab", []byte(cuesID)), element("\x53\xac", number(cuesAt)))),
+		element("\x15\x49\xa9\x66", element("\x44\x89", number(math.Float64bits(80_000)))),
+		element("\x16\x54\xae\x6b", element("\xae", element("\xd7", number(1)), element("\x83", number(1)), element("\x86", []byte("V_VP9")))),
+		element("\x1f\x43\xb6\x75"),
+	))
+	var cues [][]byte
+	for n := range uint64(16) {
+		cues = append(cues, element("\xbb", element("\xb3", number(n*5000)), element("\xb7", element("\xf7", number(1)), element("\xf1", number(n*n*mib/8)))))
+	}
+	content := slices.Concat(element("\x1a\x45\xdf\xa3"), element("\x18\x53\x80\x67", body, element(cuesID, cues...)))
+	f := file(int64(len(content)))
+	f.Kind, f.Duration = teleplay.Video, 80
+	return f, &source{fetch: func(_ context.Context, c call) error {
+		c.sink.Put(0, content[int(c.id.Index)*mib:][:c.size])
+		return nil
+	}}
+}
+
+func TestPreparedPictures(t *testing.T) {
+	likely := func(e *node.Engine, f teleplay.File, second float64) {
+		_ = e.PrepareLikely(context.Background(), f, second)
+	}
+	hugeIndex := func() (teleplay.File, *source) { return mp4WithIndex(10*mib+100, 16*mib) }
+	lengthFromPlayer := func() (teleplay.File, *source) {
+		f, s := filmWithIndex()
+		f.Duration, f.Progress = 0, &teleplay.Progress{Duration: 80}
+		return f, s
+	}
+	for name, c := range map[string]struct {
+		film    func() (teleplay.File, *source)
+		prepare func(*node.Engine, teleplay.File, float64)
+		second  float64
+		want    []int
+	}{
+		"the index has the place":         {unevenFilm, (*node.Engine).Prepare, 41, []int{0, 8, 9, 10, 39}},
+		"only a player knows the length":  {lengthFromPlayer, (*node.Engine).Prepare, 41, []int{0, 19, 20, 21, 37, 38, 39}},
+		"likely from the beginning":       {unevenFilm, likely, 0, []int{0, 1, 2, 39}},
+		"likely resumed":                  {unevenFilm, likely, 41, []int{0, 1, 2, 8, 9, 10, 39}},
+		"likely, with its index last":     {filmWithIndex, likely, -1, []int{0, 1, 37, 38, 39}},
+		"likely, with too large an index": {hugeIndex, likely, 0, []int{0, 10}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				f, s := c.film()
+				c.prepare(engine(t, s), f, c.second)
+				synctest.Wait()
+				if diff := cmp.Diff(c.want, slices.Sorted(slices.Values(s.indexes()))); diff != "" {
+					t.Errorf("prepared chunks (-want +got):\n%s", diff)
 				}
 			})
 		})

@@ -54,10 +54,10 @@ func TestRandomClients(t *testing.T) {
 		for client := range 12 {
 			wg.Go(func() {
 				for range 6 {
-					f := teleplay.File{Message: int32(1 + client%4), Size: 40*mib + 123}
+					f := teleplay.File{Message: int32(1 + client%4), Size: 40*mib + 123, Duration: 40}
 					span := teleplay.Range{Start: rand.Int64N(f.Size)}
 					span.Length = rand.Int64N(min(f.Size-span.Start, 4*mib) + 1)
-					e.Prepare(f, span.Start)
+					e.Prepare(f, float64(span.Start)/mib)
 					r := e.View([]string{"ada", "ada", ""}[client/4], f, span)
 					if client%3 == 0 {
 						timer := time.AfterFunc(rand.N(500*time.Millisecond), func() { r.Close() })

@@ -90,7 +90,7 @@ type Settings struct {
 
 	JellyfinApps onOff `env:"JELLYFIN_APPS" shared:"restart" envDefault:"off" about:"on = Jellyfin's apps can log in and watch at /jellyfin, and find the node on UDP port 7359; see docs/DEVICES.md"`
 
-	Fill       onOff       `env:"FILL" envDefault:"on" about:"on = the leader lets the nodes download the rest of a film that somebody watches, and at night the next episodes; off = only files that people keep at home"`
+	Fill       onOff       `env:"FILL" envDefault:"on" about:"on = the leader lets the nodes download the start of a film whose page is open, the rest of a film that somebody watches, and at night the next episodes; off = only files that people keep at home"`
 	FillRate   byteLimit   `env:"FILL_RATE" about:"the most bytes a second that the leader lets a site download for later, also for kept files, like 2MiB; default: as on the Server page, at first no limit"`
 	FillPerDay byteLimit   `env:"FILL_PER_DAY" about:"the most bytes a day that the leader lets a site download for later, also for kept files, like 20GiB; default: as on the Server page, at first no limit"`
 	UploadRate uploadLimit `env:"UPLOAD_RATE" about:"the most bytes a second that the leader sends to Telegram for uploads, moves and backups, like 1MiB; default: as on the Server page, at first no limit"`

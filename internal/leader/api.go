@@ -35,6 +35,7 @@ func (p *ChannelParts) libraryServices() library.Services {
 	l := p.leader
 	return library.Services{
 		Prepare:          filePreparer(l.DB, l.o.Engine),
+		PrepareLikely:    l.noteLikely,
 		HeadStart:        l.headStarts.Start,
 		PrepareNext:      l.o.Bots.Pool.PrefetchReferences,
 		Opened:           openedNoter(l.DB, l.o.Log),

@@ -70,6 +70,7 @@ type Leader struct {
 	details     *details.Worker
 	skips       *finder.Finder
 	headStarts  *headstart.Reader
+	likely      chan likelyFilm // has room for one, which waits while the previous film is stopped
 	homeBackups *homecopy.Leader
 	held        heldFiles
 	database    string // the database's name for the status, without a password
@@ -116,6 +117,7 @@ func Open(ctx context.Context, o Options) (_ *Leader, err error) {
 		details:     details.New(details.Options{Catalog: db.WorkDetails, ReadFile: fileReader(o.Engine), Lookup: lookups, Log: o.Log}),
 		skips:       finder.New(finder.Options{Catalog: db.Sounds, Changed: db.Changed, Inventory: o.Inventory, Decoder: o.Converter, Log: o.Log}),
 		headStarts:  newHeadStarts(o.Engine),
+		likely:      make(chan likelyFilm, 1),
 		homeBackups: o.Cluster.OfferBackups(calls, db.BackupState),
 		database:    db.Name(),
 		noVolume:    o.Settings.VolumeProblem(),
@@ -156,6 +158,7 @@ func (l *Leader) Run(ctx context.Context) error {
 	g.Go(func() error { l.details.Run(ctx); return nil })
 	g.Go(func() error { l.skips.Run(ctx); return nil })
 	g.Go(func() error { l.headStarts.Run(ctx); return nil })
+	g.Go(func() error { l.prepareLikelyFilms(ctx); return nil })
 	g.Go(func() error { l.planner.Run(ctx); return nil })
 	g.Go(func() error { l.machines.Run(ctx); return nil })
 	g.Go(func() error { l.o.Cluster.CollectBackups(ctx, l.homeBackups); return nil })

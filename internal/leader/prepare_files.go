@@ -3,10 +3,14 @@ package leader
 import (
 	"context"
 	"log/slog"
+	"sync"
 	"time"
+
+	"golang.org/x/time/rate"
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/keep"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node"
@@ -14,8 +18,8 @@ import (
 
 // filePreparer returns a function that prefetches a file for a viewer, and detects the file's duration if it is still unknown. The function
 // skips files of attached channels that nobody has played or downloaded yet, because apps trigger it even for files that they only list.
-func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at int64) {
-	return func(f teleplay.File, at int64) {
+func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, second float64) {
+	return func(f teleplay.File, second float64) {
 		if unopened, err := db.Unopened.Has(context.Background(), f); unopened || err != nil {
 			return
 		}
@@ -26,7 +30,58 @@ func filePreparer(db *catalog.DB, engine *node.Engine) func(f teleplay.File, at 
 				_ = db.AddDetected(context.Background(), f, found)
 			}
 		}
-		engine.PrepareAndDetect(f, at, store)
+		engine.PrepareAndDetect(f, second, store)
+	}
+}
+
+const (
+	// likelyRest is how long a film must stay the newest one, so that walking over cards reads nothing.
+	likelyRest = time.Second
+	// Somebody who rests on each card gets cardsAtOnce films prepared, and then one a minute.
+	cardsAtOnce = 5
+)
+
+// likelyFilm is a film that a viewer will probably play from a second on.
+type likelyFilm struct {
+	teleplay.File
+	second float64
+	onPage bool // false = the viewer rests on its card
+}
+
+// noteLikely implements library.Services.PrepareLikely. For a card, it takes only the films that filePreparer skips.
+func (l *Leader) noteLikely(f teleplay.File, second float64, onPage bool) {
+	if f.Kind != teleplay.Video || f.Size <= 0 || l.o.Planning.NoFill {
+		return
+	}
+	if unopened, _ := l.DB.Unopened.Has(context.Background(), f); onPage || unopened {
+		select {
+		case l.likely <- likelyFilm{f, second, onPage}:
+		default:
+		}
+	}
+}
+
+// prepareLikelyFilms prepares the newest likely film until ctx ends. It reads when a scan could, and marks no film as opened.
+func (l *Leader) prepareLikelyFilms(ctx context.Context) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	cards, stopPrevious := rate.NewLimiter(rate.Every(time.Minute), cardsAtOnce), func() {}
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case f := <-l.likely:
+			stopPrevious()
+			running.Wait()
+			ctx, stop := context.WithCancel(ctx)
+			stopPrevious = stop
+			running.Go(func() {
+				wait := max(likelyRest, time.Until(l.Current().Bot.Channels().NextTurn().At))
+				if sleep.For(ctx, wait) == nil && l.DB.Channels.Available(ctx, f.File) == nil && (f.onPage || cards.Allow()) {
+					_ = l.o.Engine.PrepareLikely(ctx, f.File, f.second) // a player gets the same error when it reads
+				}
+			})
+		}
 	}
 }
 
@@ -69,14 +124,6 @@ func fileReader(engine *node.Engine) func(context.Context, teleplay.File) ([]byt
 		b := make([]byte, f.Size)
 		_, err := engine.Background(ctx, f).ReadAt(b, 0)
 		return b, err
-	}
-}
-
-// prepareNew prefetches the beginning and the index of a new file for its first viewer. It skips photos, because they arrive in
-// thousands, and a viewer sees the thumbnail while a photo loads.
-func prepareNew(engine *node.Engine, f teleplay.File) {
-	if f.Kind != teleplay.Image {
-		engine.Prepare(f, 0)
 	}
 }
 

@@ -38,7 +38,9 @@ func (p *ChannelParts) watchAutoDelete(ctx context.Context) {
 // fileAdded prefetches a new file for its first viewer. If the storage channel has had auto-delete on, it also queues a check of whether
 // Telegram is going to delete the file's posts. watchAutoDelete alone would miss posts that were added to the catalog after its own check.
 func (p *ChannelParts) fileAdded(f teleplay.File) {
-	prepareNew(p.leader.o.Engine, f)
+	if f.Kind != teleplay.Image { // photos arrive in thousands, and a viewer sees the thumbnail while one loads
+		p.leader.o.Engine.Prepare(f, 0)
+	}
 	if p.Bot.Safety().HadPeriod {
 		for _, post := range f.Posts() {
 			p.posts.Report(post.Message)

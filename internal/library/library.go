@@ -195,10 +195,12 @@ const MaxPrepared = 20
 // Prepare loads in the background what a player needs to start a file from File at a position, in seconds;
 // nil = where the user has stopped.
 func (l *Library) Prepare(f teleplay.File, position *float64) {
-	if position == nil {
-		position = new(ResumePosition(f))
-	}
-	l.o.Prepare(f, byteAtPosition(f, *position))
+	l.o.Prepare(f, *cmp.Or(position, new(ResumePosition(f))))
+}
+
+// PrepareLikely calls Services.PrepareLikely for a file from File. The position is that of Prepare.
+func (l *Library) PrepareLikely(f teleplay.File, position *float64, onPage bool) {
+	l.o.PrepareLikely(f, *cmp.Or(position, new(ResumePosition(f))), onPage)
 }
 
 // ResumePosition returns the playback position, in seconds, at which a player will start the file:
@@ -208,18 +210,4 @@ func ResumePosition(f teleplay.File) float64 {
 		return 0
 	}
 	return f.Progress.Start
-}
-
-// byteAtPosition estimates at which byte of a film a playback position is, as if all seconds of the
-// film had the same size. It returns 0 if the length of the film is unknown or the position is
-// outside the film.
-func byteAtPosition(f teleplay.File, second float64) int64 {
-	length := f.Duration
-	if f.Progress != nil {
-		length = cmp.Or(length, f.Progress.Duration)
-	}
-	if !(second > 0 && second < length) {
-		return 0
-	}
-	return int64(float64(f.Size) * (second / length))
 }

@@ -20,14 +20,15 @@ import (
 
 // Services are the parts of the leader that the Library calls, besides the catalog. None may be nil.
 type Services struct {
-	// Prepare loads the beginning and the index of a film into the cache, in the background. at is the byte
-	// at which the player will start; if it is above 0, Prepare also loads the chunks around it.
-	Prepare func(f teleplay.File, at int64)
+	// Prepare loads the beginning and the index of a film into the cache, and its bytes at a second, in the background.
+	Prepare func(f teleplay.File, second float64)
+	// PrepareLikely is told of a film whose page is open, or else on whose card a viewer rests. It returns immediately.
+	PrepareLikely func(f teleplay.File, second float64, onPage bool)
 	// HeadStart is told that a player is starting a film at a second. It returns immediately.
 	HeadStart func(f teleplay.File, second float64)
 	// PrepareNext gets the storage messages of files that a user sees and may play next. It returns immediately.
 	PrepareNext func(messages []int32)
-	// Opened is told of each file that a viewer plays or downloads. Only then is an attached file read and prepared.
+	// Opened is told of each file that a viewer plays or downloads. Before that, only PrepareLikely reads an attached file.
 	Opened func(ctx context.Context, f teleplay.File)
 	// Watched is told of each progress report, with the site of the node that got it; "" = this node's site.
 	// It returns immediately.

@@ -216,6 +216,7 @@ func (rt fileRoutes) search(ctx context.Context, q *request) error {
 func (fileRoutes) prepareFile(ctx context.Context, q *request, id int32) error {
 	var in struct {
 		Position *float64 `json:"position"`
+		OnPage   bool     `json:"on_page"`
 	}
 	if err := q.readBody(&in); err != nil {
 		return err
@@ -224,7 +225,10 @@ func (fileRoutes) prepareFile(ctx context.Context, q *request, id int32) error {
 	if err != nil {
 		return err
 	}
-	q.library().Prepare(f, in.Position)
+	if !in.OnPage {
+		q.library().Prepare(f, in.Position)
+	}
+	q.library().PrepareLikely(f, in.Position, in.OnPage)
 	return q.respond(202, messageJSON{"The server is preparing the file."}, nil)
 }
 

@@ -128,7 +128,9 @@ func TestPlaylistOfAFileKeepsThePositionAndTheSubtitles(t *testing.T) {
 	f := srv.Add(srv.Ada, teleplay.File{Name: "film.wav", Size: int64(len(silentWAV())), Duration: 1000})
 	_, err := srv.DB.SaveProgress(t.Context(), srv.Ada.ID, f.ID, teleplay.ProgressUpdate{Position: 209.7})
 	check.OK(t, err)
-	get := func(query string) apitest.Call { return apitest.GetWith(token, "/api/files/%d/playlist.m3u%s", f.ID, query) }
+	get := func(query string) apitest.Call {
+		return apitest.GetWith(token, "/api/files/%d/playlist.m3u%s", f.ID, query)
+	}
 	for query, want := range map[string]string{"": "start-time=209", "?start=0": "", "?start=7&subtitle=0": "start-time=7 sub-track=0"} {
 		options := regexp.MustCompile(`(?m)^#EXTVLCOPT:.*$`).FindAllString(string(srv.WantStatus(200, get(query)).Bytes), -1)
 		if got := strings.ReplaceAll(strings.Join(options, " "), "#EXTVLCOPT:", ""); got != want {
@@ -160,7 +162,7 @@ func saveForPlayers(t *testing.T, list []byte) string {
 func TestPlaylistTicketsLastLongEnough(t *testing.T) {
 	var prepared []string
 	srv := newTestServer(t, func(o *apitest.Options) {
-		o.Prepare = func(f teleplay.File, _ int64) { prepared = append(prepared, f.Name) }
+		o.Prepare = func(f teleplay.File, _ float64) { prepared = append(prepared, f.Name) }
 	})
 	token := srv.Login(srv.Ada).AccessToken
 	for i := range 3 {

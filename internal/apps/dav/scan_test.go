@@ -52,7 +52,7 @@ func TestWebDAVScan(t *testing.T) {
 			calls.Add(1)
 			return open(client, f, r)
 		}
-		o.Prepare, o.PrepareNext = func(teleplay.File, int64) { calls.Add(1) }, func([]int32) { calls.Add(1) }
+		o.Prepare, o.PrepareNext = func(teleplay.File, float64) { calls.Add(1) }, func([]int32) { calls.Add(1) }
 		o.AddImportDetails = func(_ context.Context, f teleplay.File) teleplay.File { calls.Add(1); return f }
 	})[1]
 	// Without retries, rclone fails at the first status 429.

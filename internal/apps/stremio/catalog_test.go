@@ -139,7 +139,7 @@ func TestListsReadNothingFromTelegram(t *testing.T) {
 			return open(client, f, r)
 		}
 		o.PrepareNext = func([]int32) { reads.Add(1) }
-		o.Prepare = func(teleplay.File, int64) { reads.Add(1) }
+		o.Prepare = func(teleplay.File, float64) { reads.Add(1) }
 	})
 	addVideos(srv, srv.Ada, 0, "Salt (2017).mkv", "Kite S01E01.mkv")
 	srv.AddContent("Salt (2017).en.srt", teleplay.Document, []byte("x"))

@@ -91,20 +91,34 @@ func (r *Reader) read(ctx context.Context, film teleplay.File, second float64) {
 	if index, _ := filmindex.Index(file, film.Size); len(index) == 0 {
 		return
 	}
-	var first facts.Keyframe
+	var keyframes []facts.Keyframe
 	if second > 0 {
-		keyframes, _ := facts.Keyframes(file.ReaderAt, film.Size)
-		next := sort.Search(len(keyframes), func(i int) bool { return keyframes[i].Time > second })
-		if next == 0 {
+		if keyframes = Keyframes(file.ReaderAt, film); len(keyframes) == 0 {
 			return
 		}
-		first = keyframes[next-1]
+	}
+	pictures := FirstPictures(film, keyframes, second)
+	load(pictures.Start, pictures.End())
+}
+
+// Keyframes returns those in the index of a film, or none if it cannot be read.
+func Keyframes(r io.ReaderAt, film teleplay.File) (keyframes []facts.Keyframe) {
+	defer func() { _ = recover() }() // parsers may panic on damaged files
+	keyframes, _ = facts.Keyframes(r, film.Size)
+	return keyframes
+}
+
+// FirstPictures returns what a player reads before it shows a second of a film. Without keyframes, that is the film's beginning.
+func FirstPictures(film teleplay.File, keyframes []facts.Keyframe, second float64) teleplay.Range {
+	var first facts.Keyframe
+	if len(keyframes) > 0 {
+		first = keyframes[sort.Search(len(keyframes)-1, func(i int) bool { return keyframes[i+1].Time > second })]
 	}
 	length := float64(maxPictures)
 	if film.Duration > 0 {
-		length = min(length, float64(film.Size)/film.Duration*(second-first.Time+firstSeconds))
+		length = min(length, float64(film.Size)/film.Duration*(max(second-first.Time, 0)+firstSeconds))
 	}
-	load(first.Offset, min(first.Offset+int64(length), film.Size))
+	return teleplay.Range{Start: first.Offset, Length: min(int64(length), film.Size-first.Offset)}
 }
 
 // indexReader is a film for filmindex.Index. Its first read near the end of the film is the header of the index. It loads

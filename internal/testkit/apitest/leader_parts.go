@@ -65,7 +65,8 @@ func (srv *Server) parts(t testing.TB) api.Leader {
 		Lookups:      srv.lookups(),
 		Keeper:       srv.Disks.keeper(),
 		Services: library.Services{
-			Prepare:          func(teleplay.File, int64) {},
+			Prepare:          func(teleplay.File, float64) {},
+			PrepareLikely:    func(teleplay.File, float64, bool) {},
 			HeadStart:        func(teleplay.File, float64) {},
 			PrepareNext:      func([]int32) {},
 			Opened:           func(context.Context, teleplay.File) {},

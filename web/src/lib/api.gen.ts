@@ -2305,6 +2305,8 @@ export interface Schemas {
   Prepare: {
     /** The position in seconds from which the file will be played. Default: where the user has stopped. */
     position?: number | null
+    /** true: the app shows the film's page, or has it first in Continue watching. The server prepares only the newest such film, and none with FILL=off. */
+    on_page?: boolean
   }
   PrepareFiles: {
     file_ids: Array<number>

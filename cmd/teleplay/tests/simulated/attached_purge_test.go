@@ -93,7 +93,7 @@ func testPurgingAttachedFiles(t *testing.T, attachStorage bool) {
 		if f.Size != int64(i+1) || f.Attached != (i > 0) {
 			t.Fatalf("the library has %+v, want each size once, and all but the first attached", all)
 		}
-		n.call(token, "POST", fmt.Sprintf("/api/files/%d/prepare", f.ID), map[string]any{}, nil)
+		n.call(token, "POST", "/api/stream/prefetch", map[string]any{"file_ids": []int32{f.ID}}, nil)
 	}
 	n.wait(5 * time.Second)
 	read := func() (sizes []int64) {

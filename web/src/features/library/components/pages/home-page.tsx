@@ -12,6 +12,7 @@ import { homeTexts as texts } from '@/lib/texts/library'
 import { usePendingChanges } from '../../api/changes'
 import { homeQuery } from '../../api/home'
 import { listRowQuery } from '../../api/lists'
+import { usePrepared } from '../../api/prepare'
 import { newWorksQuery } from '../../api/works'
 import { filesAfter, foldersAfter, offersAfter } from '../../core/change'
 import { albumEntries, fileEntries, offerEntries, ROW_LENGTH } from '../../core/home-rows'
@@ -40,6 +41,7 @@ export function HomePage({ admin, children }: { admin: boolean; children?: React
   const sources = [home, favourites, later, films, series, albums]
 
   const started = offersAfter(home.data?.continue_watching ?? [], changes)
+  usePrepared(started[0])
   const nextUp = offersAfter(home.data?.next_up ?? [], changes)
   const newest = filesAfter(home.data?.recent ?? [], changes)
   const playable = [...(films.data ?? []), ...(series.data ?? [])].filter(

@@ -6,6 +6,7 @@ import { Buttons } from '@/components/ui/page'
 import { useProfiles } from '@/lib/profiles'
 import { commonTexts } from '@/lib/texts/common'
 import { workTexts as texts } from '@/lib/texts/works'
+import { usePrepared } from '../../api/prepare'
 import type { WorkDetails } from '../../core/work'
 import { useTools } from '../tools/tools'
 import { PlayLink, PosterBanner, WorkFacts } from './banner'
@@ -30,6 +31,7 @@ export function WorkHeader({ work, buttons, children }: WorkHeaderProps) {
   const tools = useTools()
   const canChange = work.can_change && !tools.watchOnly
   const hasChild = useProfiles().some(({ child }) => child)
+  usePrepared(work.play)
   return (
     <>
       <PosterBanner work={work}>
