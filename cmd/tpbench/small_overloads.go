@@ -78,7 +78,8 @@ func (r *smallRun) send(ctx context.Context, b burst) (int, error) {
 			return err
 		})
 	}
-	if err := g.Wait(); int(answered.Load()) < b.least {
+	err := g.Wait()
+	if int(answered.Load()) < b.least {
 		return 0, fmt.Errorf("%s: %w", b.name, err)
 	}
 	return int(answered.Load()), nil

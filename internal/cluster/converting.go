@@ -122,7 +122,8 @@ func (k *convertCalls) Others() (list []convert.Node) {
 	for _, m := range k.cluster.Ring.Members() {
 		c := m.Converts
 		if servesLibrary(m) && string(m.ID) != k.cluster.Self {
-			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, MP3: c.MP3, Photos: m.ScalesPhotos, Programs: convert.ProgramIDs(m.Programs)}
+			can := convert.Can{Sound: c.Sound, Picture: c.Picture, ToneMap: c.ToneMap, MP3: c.MP3, Photos: m.ScalesPhotos}
+			can.Programs = convert.ProgramIDs(m.Programs)
 			can.Machine = playback.Machine{
 				Speed: float64(c.Speed) / 100, ProcessorSpeed: float64(c.Machine.ProcessorSpeed) / 100,
 				Threads: int(c.Machine.Threads), Memory: int64(c.Machine.MemoryMiB) << 20,

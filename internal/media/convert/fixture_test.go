@@ -171,7 +171,8 @@ type testCluster struct {
 
 func (c *testCluster) add(name string, changes ...func(*testNode, *Options)) *testNode {
 	n := &testNode{
-		t: c.t, site: c, faults: map[int]error{}, dead: make(chan struct{}), abilities: ffmpeg.Abilities{Version: "5.1", Encoder: "libx264", Speed: 2, Threads: 2},
+		t: c.t, site: c, faults: map[int]error{}, dead: make(chan struct{}),
+		abilities: ffmpeg.Abilities{Version: "5.1", Encoder: "libx264", Speed: 2, Threads: 2},
 	}
 	o := Options{Name: name, Site: "home", Cluster: n, Start: n.start, Abilities: func() ffmpeg.Abilities { return n.abilities },
 		Dir: filepath.Join(c.t.TempDir(), "converted"), DiskSize: 1 << 20}

@@ -43,7 +43,10 @@ func (s *Service) Can() Can {
 		return Can{Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
 	}
 	a, picture := s.o.Abilities(), s.pictureLimit() > 0
-	return Can{Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, MP3: a.MP3, Machine: s.machine(), Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs}
+	return Can{
+		Sound: true, Picture: picture, ToneMap: picture && a.ToneMap, MP3: a.MP3, Machine: s.machine(),
+		Photos: s.o.ScalePhoto != nil, Programs: s.o.Programs,
+	}
 }
 
 func (c Can) does(r Request) bool { return c.Sound && (c.Picture || r.Version.Height == 0) }
