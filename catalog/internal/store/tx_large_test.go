@@ -3,9 +3,12 @@ package store_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/pressly/goose/v3"
 
 	"github.com/teleplay/teleplay/catalog/internal/catalogtest"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
@@ -76,4 +79,22 @@ func testPositionOutlastsALargeWrite(t *testing.T, tc *catalogtest.Catalog) {
 	attemptsLeft.Store(2) // without a large write, the usual limit holds
 	_, err := tc.SaveProgress(ctx, tc.B, film, teleplay.ProgressUpdate{Position: 40})
 	check.Equal(t, errors.Is(err, teleplay.ErrUnavailable), true)
+}
+
+// On PostgreSQL, each further update of a row in one transaction is slower than the one before.
+func TestDeletingASeriesNotesItsWorkOnce(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		var paths []string
+		for i := range 12 {
+			paths = append(paths, fmt.Sprintf("Coast/Coast S01E%02d.mkv", i+1))
+		}
+		folder := tc.AddPaths(t, tc.A, paths...)["Coast"]
+		const newest = `SELECT max(number) FROM work_changes`
+		before := tc.StoredNumber(t, newest)
+		check.OK(t, tc.TrashFolder(t.Context(), tc.A, folder, nil))
+		updates := tc.StoredNumber(t, newest) - before
+		if updates == 0 || (tc.Dialect.Goose() == goose.DialectPostgres && updates > 2) { // the second one makes the work due for grouping
+			t.Errorf("the work's row was updated %d times", updates)
+		}
+	})
 }
