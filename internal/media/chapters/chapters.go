@@ -9,9 +9,6 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 )
 
-// maxChapters is how many chapters of one file are read.
-const maxChapters = 1000
-
 // cleaned sorts chapters, and removes those that begin together with another one.
 func cleaned(list []facts.Chapter) []facts.Chapter {
 	for i := range list {

@@ -48,7 +48,7 @@ func ParseSheet(name string, data []byte) (Sheet, error) {
 	var track *facts.Chapter // nil = outside an audio track
 	endTrack := func() {
 		if track != nil && track.Start >= 0 {
-			if len(file.tracks) < maxChapters {
+			if len(file.tracks) < facts.MaxChapters {
 				file.tracks = append(file.tracks, *track)
 			}
 			track = nil

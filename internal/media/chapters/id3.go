@@ -21,7 +21,7 @@ func FromID3(r io.ReaderAt) (list []facts.Chapter) {
 	for span := range container.ID3v2Tags(r) {
 		tag := container.ReadID3v2(io.NewSectionReader(r, span.At, span.End-span.At))
 		for name, content := range tag.Frames() {
-			if _, b, _ := bytes.Cut(content, []byte{0}); name == "CHAP" && len(b) >= numbers && len(list) < maxChapters {
+			if _, b, _ := bytes.Cut(content, []byte{0}); name == "CHAP" && len(b) >= numbers && len(list) < facts.MaxChapters {
 				list = append(list, facts.Chapter{Start: float64(binary.BigEndian.Uint32(b)) / 1000, Title: titleIn(tag.Inner(b[numbers:]))})
 			}
 		}

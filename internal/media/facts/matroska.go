@@ -147,7 +147,7 @@ func (m *matroska) chapters() (chapters []Chapter) {
 		}
 	}
 	for e := range s.Children(edition) {
-		if e.ID == idChapter && s.Uint(s.Child(e, idChapterHidden)) == 0 && len(chapters) < maxChapters {
+		if e.ID == idChapter && s.Uint(s.Child(e, idChapterHidden)) == 0 && len(chapters) < MaxChapters {
 			start := float64(s.Uint(s.Child(e, idChapterStart))) / 1e9
 			chapters = append(chapters, Chapter{start - m.start, m.text(s.Child(e, idChapterDisplay), idChapterTitle)})
 		}

@@ -161,7 +161,7 @@ func (m *mp4) chapters() (chapters []Chapter) {
 		if first = cmp.Or(first, sample.At); sample.At >= first && sample.At-first < maxTitlesDistance {
 			title = container.SampleText(m.s.Head(sample.At, sample.At+sample.Size, 2+container.MaxText))
 		}
-		if chapters = append(chapters, Chapter{t.clock(sample.Time) - m.start, string(title)}); len(chapters) == maxChapters {
+		if chapters = append(chapters, Chapter{t.clock(sample.Time) - m.start, string(title)}); len(chapters) == MaxChapters {
 			break
 		}
 	}

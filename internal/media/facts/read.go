@@ -20,8 +20,10 @@ const (
 	maxReads = 160
 	// maxTail is how far from its end a film that states no duration is searched for its last picture.
 	maxTail = 16 << 20
-	// maxTracks, for each kind, and maxChapters bound what the catalog stores.
-	maxTracks, maxChapters = 100, 500
+	// MaxChapters bounds what the catalog stores of one file. An audiobook can have over a thousand.
+	MaxChapters = 5000
+	// maxTracks does that for each kind of track.
+	maxTracks = 100
 	// maxSeconds is more than the length of any film, and than any clock in a broadcast.
 	maxSeconds = 1e7
 	// lateStart is the earliest first timestamp, in seconds, from which film time counts. Smaller ones come
@@ -174,7 +176,7 @@ func (f Facts) cleaned(size int64) Facts {
 			}
 		}
 	}
-	f.Chapters = f.Chapters[:min(len(f.Chapters), maxChapters)]
+	f.Chapters = f.Chapters[:min(len(f.Chapters), MaxChapters)]
 	for i, c := range f.Chapters {
 		f.Chapters[i] = Chapter{inRange(c.Start, 0, maxSeconds), container.CleanText(c.Title)}
 	}

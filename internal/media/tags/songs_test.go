@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"image"
 	"image/png"
 	"io"
@@ -290,5 +291,24 @@ func TestChaptersOfAnAudiobook(t *testing.T) {
 	if c, err := filmindex.ReadContents(bytes.NewReader(data), int64(len(data))); err != nil ||
 		len(c.Chapters) != 2 || c.Chapters[1] != (filmindex.Chapter{Start: 1, Title: "Two"}) {
 		t.Errorf("the chapters are %+v (%v)", c.Chapters, err)
+	}
+}
+
+func TestALongBookHasAllItsChapters(t *testing.T) {
+	const count = 1189
+	text := ";FFMETADATA1\n"
+	for i := range count {
+		text += fmt.Sprintf("[CHAPTER]\nTIMEBASE=1/1000\nSTART=%d\nEND=%d\ntitle=Chapter %[2]d\n", i, i+1)
+	}
+	list := filepath.Join(t.TempDir(), "chapters")
+	if err := os.WriteFile(list, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"a.m4b", "a.mka"} {
+		_, data := makeSong(t, name, "-i", list, "-map_chapters", "1")
+		c, err := filmindex.ReadContents(bytes.NewReader(data), int64(len(data)))
+		if err != nil || len(c.Chapters) != count || c.Chapters[count-1].Title != "Chapter 1189" {
+			t.Errorf("%s has %d chapters (%v)", name, len(c.Chapters), err)
+		}
 	}
 }
