@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { Folder as FolderIcon } from 'lucide-react'
+import { Folder as FolderIcon, FolderX } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { Answered } from '@/components/ui/answered'
 import { Field } from '@/components/ui/field'
@@ -8,6 +8,7 @@ import { distinct, foldersQuery, useFolderSearch } from '@/lib/folders'
 import { hasWords } from '@/lib/has-words'
 import type { Folder } from '@/lib/media-file'
 import { lookupTexts as texts } from '@/lib/texts/lookups'
+import { profileTexts } from '@/lib/texts/profiles'
 import { wordsOf } from '@/lib/words'
 
 /** So many folders are listed, besides the chosen ones. */
@@ -16,10 +17,10 @@ const MOST = 30
 interface FolderRowsProps {
   /** Reports whether a folder can be chosen; by default all can. */
   offers?: (folder: Folder) => boolean
-  /** These are listed whatever is searched. */
+  /** These are listed whatever is searched, also if they are gone, so that they can be taken out. */
   chosen: number[]
   /** Returns the buttons of a folder's row. `above` has the folders that contain it. */
-  children: (id: number, path: string, above: Folder[], folder: Folder) => ReactNode
+  children: (id: number, path: string, above: Folder[], folder?: Folder) => ReactNode
 }
 
 /** Lists the top folders for a choice, and finds the others by name. */
@@ -31,7 +32,8 @@ export function FolderRows({ offers = () => true, chosen, children }: FolderRows
     ...foldersQuery([...atFirst, ...chosen]),
     placeholderData: keepPreviousData,
   })
-  const folders = distinct([...read, ...(always.data ?? [])]).filter(offers)
+  const known = distinct([...read, ...(always.data ?? [])])
+  const folders = known.filter(offers)
   const byId = new Map(folders.map((folder) => [folder.id, folder]))
   const above = (folder: Folder): Folder[] => {
     const parent = byId.get(folder.parent_id ?? 0)
@@ -42,6 +44,7 @@ export function FolderRows({ offers = () => true, chosen, children }: FolderRows
     words.length === 0 ? !byId.has(folder.parent_id ?? 0) : hasWords(folder.name, words),
   )
   const listed = new Set([...atFirst, ...chosen, ...found.slice(0, MOST).map(({ id }) => id)])
+  const lost = always.data ? [...listed].filter((id) => !known.some((one) => one.id === id)) : []
   return (
     <>
       <Field
@@ -63,6 +66,11 @@ export function FolderRows({ offers = () => true, chosen, children }: FolderRows
               </Row>
             )
           })}
+        {lost.map((id) => (
+          <Row key={id} icon={FolderX} name={profileTexts.lostFolder} facts={[]}>
+            {children(id, profileTexts.lostFolder, [])}
+          </Row>
+        ))}
       </Rows>
       <Answered query={query}>
         {() =>

@@ -95,7 +95,7 @@ function AllowDialog({ request, onClose }: { request: Request; onClose: () => vo
         <FolderRows offers={isOwn} chosen={[...rights.keys()]}>
           {(id, path, above, folder) => (
             <RightChoice
-              {...{ path, folder, above, rights }}
+              {...{ id, path, folder, above, rights }}
               onChange={(right) => setRights(new Map(rights).set(id, right))}
             />
           )}
@@ -131,17 +131,22 @@ function AllowDialog({ request, onClose }: { request: Request; onClose: () => vo
 }
 
 interface RightChoiceProps {
+  id: number
   path: string
-  folder: Folder
+  /** Missing if it has been deleted. */
+  folder?: Folder
   above: Folder[]
   rights: Map<number, Right>
   onChange: (right: Right) => void
 }
 
 /** The person cannot get less than everybody has, or than a folder above gives them. */
-function RightChoice({ path, folder, above, rights, onChange }: RightChoiceProps) {
+function RightChoice({ id, path, folder, above, rights, onChange }: RightChoiceProps) {
   const ofEverybody = useQueries({
-    queries: [...above, folder].filter(({ shared }) => shared).map(({ id }) => everybodyQuery(id)),
+    queries: above
+      .concat(folder ?? [])
+      .filter(({ shared }) => shared)
+      .map(({ id }) => everybodyQuery(id)),
   })
   const unknown = ofEverybody.find(({ data }) => data === undefined)
   if (unknown) return unknown.error && <p role="alert">{errorLine(unknown.error)}</p>
@@ -151,6 +156,6 @@ function RightChoice({ path, folder, above, rights, onChange }: RightChoiceProps
   ]
     .filter(({ right }) => right === 'view' || right === 'add')
     .map(({ right, text }) => ({ can_add: right === 'add', text }))
-  const choice = rightChoice(texts, rights.get(folder.id) ?? 'none', given)
+  const choice = rightChoice(texts, rights.get(id) ?? 'none', given)
   return <Choice label={path} {...choice} onChange={onChange} />
 }

@@ -112,3 +112,27 @@ test('a folder that another device takes from the child is not called unavailabl
   await waitFor(() => expect(client.isFetching({ queryKey: ['library', 'folders'] })).toBe(0))
   expect(screen.queryByRole('group', { name: /no longer available/ })).toBeNull()
 })
+
+test('a folder that is deleted after it was chosen can be taken out again', async () => {
+  const mia = { id: 9, name: 'Mia', child: true, folder_ids: [], max_age: 12, autoplay: false }
+  const folders = [aFolder(5, 'Cartoons')]
+  const sent: unknown[] = []
+  choosing.set('chosen')
+  prefer({ askedForPin: mia.id })
+  server.use(
+    answer('GET /api/profiles', [mia]),
+    answer('GET /api/folders', () => folders),
+    answer('GET /api/works/unrated', { films: 0, series: 0 }),
+    answer('PATCH /api/profiles/{id}', ({ body }) => (sent.push(body), mia)),
+  )
+  const { user, client } = renderApp('/settings/profiles')
+  const choose = async (name: RegExp, text: string) =>
+    user.click(within(await screen.findByRole('group', { name })).getByText(text))
+  await user.click(await screen.findByRole('button', { name: 'Edit Mia' }))
+  await choose(/Cartoons/, 'Yes')
+  folders.pop()
+  await client.invalidateQueries({ queryKey: ['library'] })
+  await choose(/no longer available/, 'No')
+  await user.type(screen.getByRole('textbox', { name: 'Name' }), 'm{Enter}')
+  await waitFor(() => expect(sent).toEqual([{ name: 'Miam' }]))
+})

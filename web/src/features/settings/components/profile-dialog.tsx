@@ -1,11 +1,10 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { FolderX } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Choice, optionsOf } from '@/components/ui/choice'
 import { Dialog } from '@/components/ui/dialog'
 import { Field } from '@/components/ui/field'
-import { Group, Row, Rows } from '@/components/ui/rows'
+import { Group } from '@/components/ui/rows'
 import { hasCode } from '@/lib/api-error'
 import { errorLine } from '@/lib/error-words'
 import { foldersQuery } from '@/lib/folders'
@@ -18,7 +17,7 @@ import { playbackTexts } from '@/lib/texts/settings'
 import { unratedQuery, useProfileChange } from '../api/profiles'
 import { mergeLimits } from '../core/profile-change'
 import { whatItSees } from '../core/profile-words'
-import { FolderChoices, YesOrNo } from './folder-choices'
+import { FolderChoices } from './folder-choices'
 import { OnOrOff } from './playback'
 import styles from './settings-page.module.css'
 
@@ -37,7 +36,6 @@ export function ProfileDialog({ profile, onClose }: Props) {
   const [child, setChild] = useState(profile?.child ?? true)
   const [age, setAge] = useState(String(profile?.max_age ?? ''))
   const [chosen, setChosen] = useState(profile?.folder_ids ?? [])
-  const available = useQuery(foldersQuery(profile?.folder_ids ?? [])).data
   const named = useQuery({ ...foldersQuery(chosen), placeholderData: keepPreviousData })
   const [switched, setSwitched] = useState<boolean>()
   // Until somebody switches it, autoplay follows the kind of the profile.
@@ -56,7 +54,6 @@ export function ProfileDialog({ profile, onClose }: Props) {
   const badAge = (body.max_age ?? 0) > OLDEST
   // The server would make an adult's profile of it.
   const unlimited = child && chosen.length === 0 && age === ''
-  const lost = profile?.folder_ids.filter((id) => available?.every((one) => one.id !== id)) ?? []
 
   /** What was not changed here may have been changed on another device, and stays. */
   async function change(shown: Profile) {
@@ -133,19 +130,6 @@ export function ProfileDialog({ profile, onClose }: Props) {
             <Group title={texts.folders}>
               <div className={styles.form}>
                 <FolderChoices chosen={chosen} onChange={setChosen} />
-                <Rows>
-                  {lost.map((id) => (
-                    <Row key={id} icon={FolderX} name={texts.lostFolder} facts={[]}>
-                      <YesOrNo
-                        label={texts.lostFolder}
-                        value={chosen.includes(id)}
-                        onChange={(yes) =>
-                          setChosen([...chosen.filter((one) => one !== id), ...(yes ? [id] : [])])
-                        }
-                      />
-                    </Row>
-                  ))}
-                </Rows>
               </div>
             </Group>
           </>
