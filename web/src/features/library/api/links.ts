@@ -1,4 +1,5 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { useLateFailure } from '@/components/ui/use-late-failure'
 import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 
@@ -12,11 +13,15 @@ export const linksQuery = queryOptions({
 /** Makes a change to public links, and then reads their list again. */
 export function useLinkChange() {
   const client = useQueryClient()
+  const onLateFailure = useLateFailure()
   return useMutation({
     mutationFn: async (change: () => Promise<unknown>) => {
       await change()
       await client.invalidateQueries(linksQuery)
     },
-    onError: (error) => isNotFound(error) && client.invalidateQueries(linksQuery),
+    onError: (error) => {
+      onLateFailure(error)
+      return isNotFound(error) && client.invalidateQueries(linksQuery)
+    },
   })
 }

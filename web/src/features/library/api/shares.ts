@@ -1,4 +1,5 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { useLateFailure } from '@/components/ui/use-late-failure'
 import type { Schemas } from '@/lib/api.gen'
 import { foldersQuery } from '@/lib/folders'
 import { call } from '@/lib/http'
@@ -50,5 +51,6 @@ export function useSetShares(id: number) {
       await call('PUT /api/folders/{id}/shares', { path: { id }, body: { shares } })
       await refreshLibrary(client)
     },
+    onError: useLateFailure(),
   })
 }

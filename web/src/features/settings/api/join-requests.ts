@@ -1,4 +1,5 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { useLateFailure } from '@/components/ui/use-late-failure'
 import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import { peopleQuery } from './admin'
@@ -39,5 +40,6 @@ export function useAnswerJoinRequest(id: number, onAnswered: () => void) {
       onAnswered()
       return client.invalidateQueries({ queryKey: ['settings'] })
     },
+    onError: useLateFailure(),
   })
 }

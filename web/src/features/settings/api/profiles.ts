@@ -1,4 +1,5 @@
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query'
+import { useLateFailure } from '@/components/ui/use-late-failure'
 import { isNotFound } from '@/lib/api-error'
 import { call } from '@/lib/http'
 import { libraryKey } from '@/lib/library-key'
@@ -7,6 +8,7 @@ import { profilesQuery } from '@/lib/profiles'
 /** Changes a profile or the PIN. The login may use that profile, so it is read again too. */
 export function useProfileChange() {
   const client = useQueryClient()
+  const onLateFailure = useLateFailure()
   return useMutation({
     mutationFn: (change: () => Promise<unknown>) => change(),
     gcTime: 0,
@@ -15,7 +17,10 @@ export function useProfileChange() {
         client.invalidateQueries(profilesQuery),
         client.invalidateQueries({ queryKey: ['me'] }),
       ]),
-    onError: (error) => isNotFound(error) && client.invalidateQueries(profilesQuery),
+    onError: (error) => {
+      onLateFailure(error)
+      return isNotFound(error) && client.invalidateQueries(profilesQuery)
+    },
   })
 }
 

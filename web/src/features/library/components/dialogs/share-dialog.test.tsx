@@ -1,7 +1,9 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query'
-import { render, screen, waitFor, within } from '@testing-library/react'
+import { cleanup, render, screen, waitFor, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
+import { http, HttpResponse } from 'msw'
 import { expect, test, vi } from 'vitest'
+import { toasts } from '@/components/ui/toast'
 import { aFolder } from '@/testing/fixtures'
 import { answer, server } from '@/testing/server'
 import type { Share } from '../../api/shares'
@@ -67,4 +69,12 @@ test('the share of a removed person is shown, and can be ended', async () => {
   await userEvent.click(removed.getByRole('button', { name: 'No access' }))
   await userEvent.click(screen.getByRole('button', { name: 'Save' }))
   await waitFor(() => expect(shares.own).toEqual([]))
+})
+
+test('a save that fails after its dialog was closed is reported', async () => {
+  const bob = await open({ above: [], own: [{ user_id: 8, can_add: false }] })
+  server.use(http.put('/api/folders/2/shares', () => (cleanup(), HttpResponse.error())))
+  await userEvent.click(bob.getByRole('button', { name: 'No access' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Save' }))
+  await waitFor(() => expect(toasts.get()).toMatchObject([{ failure: true }]))
 })

@@ -23,9 +23,11 @@ export function LinkRow({ link, title, onChange }: LinkRowProps) {
   const [now] = useState(() => new Date())
   const change = useLinkChange()
   const revoke = () =>
-    change
-      .mutateAsync(() => call('DELETE /api/links/{id}', { path: { id } }))
-      .then(() => toast({ text: texts.revoked }), toastError)
+    change.mutate(
+      () =>
+        call('DELETE /api/links/{id}', { path: { id } }).then(() => toast({ text: texts.revoked })),
+      { onError: toastError },
+    )
   return (
     <Row
       icon={file_id === null ? Folder : File}
@@ -55,7 +57,7 @@ export function LinkRow({ link, title, onChange }: LinkRowProps) {
           <PencilLine size={18} />
         </IconButton>
       )}
-      <IconButton label={texts.revoke(name)} data-item onClick={() => void revoke()}>
+      <IconButton label={texts.revoke(name)} data-item onClick={revoke}>
         <Trash2 size={18} />
       </IconButton>
     </Row>
