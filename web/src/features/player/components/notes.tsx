@@ -63,14 +63,14 @@ export function ResumeNote({ from, onRestart }: { from: number; onRestart: () =>
   )
 }
 
-/** Says what keeps the film, and that trying goes on. */
+/** Says what keeps the film, and that it will resume unless it is paused. */
 export function RetryNote({ why, loaded }: { why: unknown; loaded: Loaded }) {
-  const { supply, opened } = useStore(player.state)
+  const { supply, opened, playing, holding } = useStore(player.state)
   const someCached = isNoTelegram(why) && opened && supply !== undefined && supply.ranges.length > 0
   return (
     <Note>
       <p className={classes(!lacksConverter(why) && styles.alone, styles.text)}>
-        {playerTexts.willResume(causeOf(why))}
+        {playing || holding ? playerTexts.willResume(causeOf(why)) : asSentence(causeOf(why))}
         {someCached && ` ${playerTexts.cachedStillPlays}`}
       </p>
       {lacksConverter(why) && (

@@ -223,6 +223,7 @@ test.each(['plays on', 'is paused'])(
     act(() => void vi.advanceTimersByTime(1_000))
     expect(await screen.findByText(/^Can’t reach TelePlay\. Your film/)).toBeInTheDocument()
     if (how === 'is paused') pause()
+    expect(screen.queryByText(/will resume/) !== null).toBe(how === 'plays on')
     server.use(answer('GET /health', { status: 'healthy' }))
     act(() => void vi.advanceTimersByTime(1_000))
     await waitFor(() => expect(screen.queryByText(/Can’t reach TelePlay/)).toBeNull())
