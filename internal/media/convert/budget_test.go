@@ -119,7 +119,7 @@ func TestAFrameWaitsForItsMemory(t *testing.T) {
 		release, _ := n.jobs.takeMemory(t.Context(), 300<<20)
 		defer release()
 		film := facts.Facts{Video: []facts.Track{{Width: 3840, Height: 2160, BitDepth: 10}}}
-		if _, err := (&source{service: n.Service}).picture(t.Context(), film, shot{}, frameSide); err != ErrBusy {
+		if _, err := (&source{service: n.Service}).picture(t.Context(), film, shot{}, frameSide, taskWait); err != ErrBusy {
 			t.Errorf("beside a large photo, a frame in 4K gives the error %v", err)
 		}
 		check.Equal(t, n.most, 0)

@@ -12,6 +12,7 @@ import (
 	"io"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
@@ -60,8 +61,8 @@ func (s *source) showsColours(f facts.Facts) bool {
 }
 
 // picture returns a frame as a player shows it, at most side pixels wide and high, or nil if the film has no such frame.
-// ffmpeg itself turns the frame.
-func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) (image.Image, error) {
+// ffmpeg itself turns the frame. It waits for its memory at most for wait.
+func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int, wait time.Duration) (image.Image, error) {
 	before := "-threads 1 -copyts -fflags +discardcorrupt -probesize 1M -analyzeduration 500k" // threads would decode further frames
 	if at.seek > 0 {
 		before += fmt.Sprintf(" -seek_timestamp 1 -noaccurate_seek -ss %.3f", f.Start+at.seek)
@@ -82,7 +83,7 @@ func (s *source) picture(ctx context.Context, f facts.Facts, at shot, side int) 
 	in.MaxBytes, in.Open = maxPictureBytes, withGaps(in.Open, new(atomic.Bool))
 	after := "-map 0:V:0 -vf " + strings.Join(filters, ",") +
 		" -fps_mode passthrough -frames:v 1 -pix_fmt rgb24 -c:v png -compression_level 0 -f image2pipe pipe:1"
-	waiting, cancel := context.WithTimeout(ctx, taskWait)
+	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	release, ok := s.service.jobs.takeMemory(waiting, playback.Machine{}.Bytes(video, 0))
 	if !ok {

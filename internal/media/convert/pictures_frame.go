@@ -46,7 +46,7 @@ func frame(ctx context.Context, s *source, _ Request) (Response, error) {
 	var best image.Image
 	bestScore := -1.0
 	for _, at := range frameShots(f.Duration, keyframes) {
-		picture, err := s.picture(ctx, f, at, frameSide)
+		picture, err := s.picture(ctx, f, at, frameSide, taskWait)
 		if err != nil && !isFilmsFault(err) {
 			return Response{}, err
 		}

@@ -96,7 +96,9 @@ func (s *Service) scalePhoto(ctx context.Context, photo *io.SectionReader, side 
 		return nil, errLargePhoto
 	}
 	need := playback.ProcessMemory + photo.Size() + perPhotoPixel*cmp.Or(pixels, photo.Size())
-	if whole > 0 && !s.machine().Fits(need) { // most other photos are scaled while they are decoded, and need much less
+	if whole == 0 { // most other photos are scaled while they are decoded, and need much less
+		need = s.jobs.share(need)
+	} else if !s.machine().Fits(need) {
 		return nil, errPhotoMemory
 	}
 	release, ok := s.jobs.takeMemory(waiting, need)

@@ -58,7 +58,7 @@ func (p *previews) add(m madePreview) {
 // A pointer that moves over the seek bar must start no download.
 func preview(ctx context.Context, s *source, r Request) (Response, error) {
 	b, err := s.preview(ctx, r.Time)
-	if errors.Is(err, seekable.ErrNotCached) || isFilmsFault(err) {
+	if errors.Is(err, seekable.ErrNotCached) || isFilmsFault(err) || err == ErrBusy {
 		err = nil
 	}
 	return Response{}.withBytes(b), err
@@ -92,7 +92,7 @@ func (s *source) preview(ctx context.Context, t float64) ([]byte, error) {
 	if b := made.get(file, at); b != nil {
 		return b, nil
 	}
-	picture, err := s.picture(ctx, f, at, previewSide)
+	picture, err := s.picture(ctx, f, at, previewSide, time.Second)
 	if picture == nil {
 		return nil, err
 	}
