@@ -8,7 +8,6 @@ package clips
 import (
 	_ "embed"
 	"encoding/json"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -56,17 +55,6 @@ func read() (input string, all []Clip) {
 func All() []Clip {
 	_, all := read()
 	return all
-}
-
-// Path makes the clip of clips.json that has this file name, in a directory that ends with the test.
-func Path(t T, file string) string {
-	t.Helper()
-	all := All()
-	i := slices.IndexFunc(all, func(c Clip) bool { return c.File == file })
-	if i < 0 {
-		t.Fatalf("clips.json has no clip %q", file)
-	}
-	return all[i].Make(t)
 }
 
 // Make makes the clip in a directory that ends with the test, and returns its path.

@@ -69,15 +69,6 @@ func Tone(hertz, seconds float64) Sound {
 	return s.normalized()
 }
 
-// Noise returns white noise.
-func Noise(seed uint64, seconds float64) Sound {
-	s, random := Silence(seconds), rand.New(rand.NewPCG(seed, 1))
-	for i := range s {
-		s[i] = random.Float64() - 0.5
-	}
-	return s.normalized()
-}
-
 // Music returns three voices. All pieces have the same key and tempo, so that they share many notes by chance.
 func Music(seed uint64, seconds float64) Sound {
 	s, random := Silence(seconds), rand.New(rand.NewPCG(seed, 2))

@@ -24,11 +24,6 @@ const (
 	catchUpTries, catchUpPause, outageWait = 3, 10 * time.Second, 10 * time.Minute
 )
 
-// CatchUp is CatchUpAfter for a node that has found the channel ahead of its database. It tries once, and returns that error.
-func CatchUp(ctx context.Context, p *cli.Program, s config.Settings, log *slog.Logger) error {
-	return (&Restore{Program: p, Log: log, catchesUp: true}).fromOwnDatabase(ctx, s)
-}
-
 // CatchUpAfter is MakeCurrent without a new generation, so that an outdated copy deposes nobody. If that fails, it suspends the
 // access that the other database may have ended. gaveUp says that another try is useless. The node must not lead after an error.
 func CatchUpAfter(ctx context.Context, p *cli.Program, s config.Settings, log *slog.Logger, cause backup.BehindError) (gaveUp bool, err error) {

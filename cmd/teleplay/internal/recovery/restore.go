@@ -44,7 +44,7 @@ type Restore struct {
 	Replaced PresentLibrary
 
 	ownDatabase bool        // see MakeCurrent
-	catchesUp   bool        // see CatchUp
+	catchesUp   bool        // see CatchUpAfter
 	target      *catalog.DB // the node's database, if the caller holds its lease
 	ownBackup   time.Time   // when the node's own database has made its last backup
 	lacksAccess bool        // the other database has a newer backup that cannot be read
