@@ -4,8 +4,11 @@
  */
 export function ignoreRestOfDoubleClick({ target }: { target: EventTarget }) {
   const button = target instanceof Element && target.closest('button')
-  if (button && !button.closest('[role=group]')) addEventListener('click', ignoreRepeated, true)
+  if (button && !button.closest('[role=group]')) ignoreFurtherClicks()
 }
+
+/** Does that after any click, for what closes itself or opens another screen. */
+export const ignoreFurtherClicks = () => addEventListener('click', ignoreRepeated, true)
 
 function ignoreRepeated(event: MouseEvent) {
   if (event.detail < 2) removeEventListener('click', ignoreRepeated, true)

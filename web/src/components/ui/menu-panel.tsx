@@ -11,6 +11,7 @@ import {
 import { createPortal } from 'react-dom'
 import { classes } from '@/lib/classes'
 import { arrowOf, isMirrored } from '@/lib/direction'
+import { ignoreFurtherClicks } from '@/lib/double-click'
 import { keepFocus } from '@/lib/focus'
 import { commonTexts } from '@/lib/texts/common'
 import styles from './menu.module.css'
@@ -125,9 +126,8 @@ export function MenuPanel({ label, items, header, anchor, onClose }: MenuPanelPr
               item.danger && styles.danger,
               (rows[i - 1] === back || item.separated) && styles.separated,
             )}
-            onClick={({ detail }) => {
-              // The second click of a double click would hit an item that has just appeared.
-              if (submenu && detail > 1) return
+            onClick={() => {
+              ignoreFurtherClicks()
               if (item === back) leave()
               else if (item.items) setSubmenu({ at: i, open: true })
               else {

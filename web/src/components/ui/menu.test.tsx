@@ -23,3 +23,19 @@ test('keys enter and leave a submenu, and a double click chooses nothing in it',
   expect(onSelect).toHaveBeenCalledOnce()
   expect(screen.getByRole('button', { name: 'Actions' })).toHaveFocus()
 })
+
+test('a double click on an item does not press what lies under the menu', async () => {
+  const onClick = vi.fn()
+  render(
+    <>
+      <Menu label="Actions" items={[{ label: 'Delete' }]}>
+        …
+      </Menu>
+      <button onClick={onClick}>Film</button>
+    </>,
+  )
+  await userEvent.click(screen.getByRole('button', { name: 'Actions' }))
+  fireEvent.click(entry('Delete'), { detail: 1 })
+  fireEvent.click(screen.getByText('Film'), { detail: 2 })
+  expect(onClick).not.toHaveBeenCalled()
+})

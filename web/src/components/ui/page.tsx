@@ -1,4 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react'
+import { ignoreFurtherClicks } from '@/lib/double-click'
 import { commonTexts } from '@/lib/texts/common'
 import styles from './page.module.css'
 
@@ -9,10 +10,17 @@ interface PageProps extends ComponentProps<'main'> {
   busy?: boolean
 }
 
-/** The content of a screen beside the navigation. */
+/** The content of a screen beside the navigation. A double click on a link opens nothing on the next screen. */
 export function Page({ name, busy = false, children, ...rest }: PageProps) {
   return (
-    <main className={styles.page} aria-busy={busy} {...rest}>
+    <main
+      className={styles.page}
+      aria-busy={busy}
+      onClick={({ target }) => {
+        if (target instanceof Element && target.closest('a')) ignoreFurtherClicks()
+      }}
+      {...rest}
+    >
       <title>{commonTexts.pageTitle(name)}</title>
       {children}
     </main>

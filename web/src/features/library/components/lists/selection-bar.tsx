@@ -1,5 +1,6 @@
 import { CheckCheck, X } from 'lucide-react'
 import { IconButton } from '@/components/ui/button'
+import { ignoreFurtherClicks } from '@/lib/double-click'
 import { useStore } from '@/lib/store'
 import { commandTexts } from '@/lib/texts/commands'
 import { listTexts } from '@/lib/texts/library'
@@ -38,6 +39,7 @@ export function SelectionBar() {
           aria-label={listTexts.selection}
           className={styles.bar}
           data-region="overlay"
+          onClickCapture={ignoreFurtherClicks}
         >
           <IconButton label={commandTexts.selectNone} onClick={list.selectNone}>
             <X size={20} aria-hidden="true" />

@@ -5,6 +5,7 @@ import { Button } from '@/components/ui/button'
 import { toastError } from '@/components/ui/toast'
 import { paths } from '@/config/paths'
 import type { Schemas } from '@/lib/api.gen'
+import { ignoreFurtherClicks } from '@/lib/double-click'
 import { lookupsQuery } from '@/lib/lookups'
 import { wallTexts } from '@/lib/texts/works'
 import { useWatchOnly } from '@/lib/viewer'
@@ -28,7 +29,11 @@ export function SurpriseButton({ query, works }: { query: WorkQuery; works: Work
     if (work) await navigate({ to: workAddress(work) })
   }
   return (
-    <Button aria-label={wallTexts.surprise} onClick={() => void open().catch(toastError)}>
+    <Button
+      aria-label={wallTexts.surprise}
+      onClickCapture={ignoreFurtherClicks}
+      onClick={() => void open().catch(toastError)}
+    >
       <Shuffle size={16} aria-hidden="true" />
       <span className="not-on-phones">{wallTexts.surprise}</span>
     </Button>

@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom'
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
 import { Buttons } from '@/components/ui/page'
+import { ignoreFurtherClicks } from '@/lib/double-click'
 import { useProfiles } from '@/lib/profiles'
 import { commonTexts } from '@/lib/texts/common'
 import { workTexts as texts } from '@/lib/texts/works'
@@ -47,7 +48,7 @@ export function WorkHeader({ work, buttons, children }: WorkHeaderProps) {
         )}
         {plot && <Plot title={title} plot={plot} />}
         {children}
-        <Buttons>
+        <Buttons onClickCapture={ignoreFurtherClicks}>
           <PlayLink work={work} first />
           {buttons}
           <WorkMenu work={work} />
