@@ -1,5 +1,6 @@
-import { queryOptions, useMutation } from '@tanstack/react-query'
+import { queryOptions } from '@tanstack/react-query'
 import { call } from '@/lib/http'
+import { useSave } from './use-save'
 
 /** The entries of the providers for a query; '' = for the work's name, if its owner allows that. */
 export const candidatesQuery = (id: number, query: string) =>
@@ -19,8 +20,7 @@ export const candidatesQuery = (id: number, query: string) =>
 
 /** An event follows when the work has its new details. */
 export function useSetMatch(id: number) {
-  return useMutation({
-    mutationFn: (match: string) =>
-      call('PUT /api/works/{id}/match', { path: { id }, body: { match } }),
-  })
+  return useSave((match: string) =>
+    call('PUT /api/works/{id}/match', { path: { id }, body: { match } }),
+  )
 }

@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Dialog } from '@/components/ui/dialog'
@@ -9,6 +9,7 @@ import { onlyDigits } from '@/lib/language/digits'
 import { commonTexts } from '@/lib/texts/common'
 import { dialogTexts } from '@/lib/texts/library'
 import { correctionTexts as texts } from '@/lib/texts/works'
+import { useSave } from '../../api/use-save'
 import { setMinAge, setMinAges } from '../../api/works'
 import type { Target } from '../../core/target'
 import type { Work } from '../../core/work'
@@ -56,9 +57,7 @@ interface AgeFormProps {
 
 function AgeForm({ title, hint, required, first, store, onClose }: AgeFormProps) {
   const [age, setAge] = useState(String(first ?? ''))
-  const save = useMutation({
-    mutationFn: () => store(age === '' ? null : Number(age)),
-  })
+  const save = useSave(() => store(age === '' ? null : Number(age)))
   return (
     <Dialog
       title={title}

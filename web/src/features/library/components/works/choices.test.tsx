@@ -1,9 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
+import { http } from 'msw'
 import { expect, test, vi } from 'vitest'
 import { aFile, aWork } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
-import { answer, server } from '@/testing/server'
+import { answer, failure, server } from '@/testing/server'
 
 const button = (name: string) => screen.findByRole('button', { name })
 const aFilm = (id: number, more = {}) => aWork(id, { play: aFile(id), ...more })
@@ -127,4 +128,16 @@ test('Home features a film that has no picture', async () => {
   renderApp('/')
   const banner = await screen.findByRole('region', { name: 'Featured' })
   expect(within(banner).getByRole('heading')).toHaveTextContent('Work 1')
+})
+
+test('a save that fails after Edit has been closed says so', async () => {
+  const { user } = await openDialog()
+  let fail: (answer: Response) => void = () => undefined
+  const failed = new Promise<Response>((resolve) => (fail = resolve))
+  server.use(http.patch('/api/works/1', () => failed))
+  await user.type(screen.getByRole('textbox', { name: 'Plot' }), '!')
+  await user.click(await button('Save'))
+  await user.click(await button('Cancel'))
+  fail(failure(404, 'not_found'))
+  expect(await screen.findByRole('alert')).toHaveTextContent('not here any more')
 })

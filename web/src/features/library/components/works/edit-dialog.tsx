@@ -11,6 +11,7 @@ import { refreshLibrary } from '@/lib/library-key'
 import { commonTexts } from '@/lib/texts/common'
 import { dialogTexts } from '@/lib/texts/library'
 import { correctionTexts as texts } from '@/lib/texts/works'
+import { useSave } from '../../api/use-save'
 import { describeWork, regroup, workQuery } from '../../api/works'
 import { groupingOf, isChanged, lacksTitle, regroupingOf, withNewest } from '../../core/grouping'
 import { MAIN_ROLES, withRole, workAddress, type WorkDetails } from '../../core/work'
@@ -58,30 +59,26 @@ export function EditDialog({ work, isShown, onClose }: EditDialogProps) {
   /** A data: URL; empty = the poster is reset. */
   const [poster, setPoster] = useState<string>()
   const read = useMutation({ mutationFn: readPoster, onSuccess: (url) => setPoster(url) })
-  const save = useMutation({
-    mutationFn: async () => {
-      const description = {
-        plot: plot === (work.plot ?? '') ? undefined : plot,
-        poster: poster?.slice(poster.indexOf(',') + 1),
-      }
-      // The poster and the plot come first. They then follow the files to their new title.
-      if (description.plot !== undefined || poster !== undefined)
-        await describeWork(client, work.id, description)
-      if (!isChanged(files, form)) return work
-      // Videos may have arrived, left or been corrected while this dialog was open.
-      const now = videosOf(
-        await client.query({ ...workQuery(work.id), staleTime: 0, retry: false }),
-      )
-      const hasOnlyFile = files.length === 1 && now.some(({ id }) => id === files[0]?.id)
-      const newest = withNewest(form, files, now)
-      const corrected = await regroup(regroupingOf(now, newest, hasOnlyFile && now.length === 1))
-      // Only a request for a single file has its role and its episode.
-      if (corrected && hasOnlyFile && now.length > 1)
-        await regroup(regroupingOf(files, { ...newest, id: corrected.id }))
-      toast({ text: texts.regrouped })
-      void refreshLibrary(client)
-      return corrected
-    },
+  const save = useSave(async () => {
+    const description = {
+      plot: plot === (work.plot ?? '') ? undefined : plot,
+      poster: poster?.slice(poster.indexOf(',') + 1),
+    }
+    // The poster and the plot come first. They then follow the files to their new title.
+    if (description.plot !== undefined || poster !== undefined)
+      await describeWork(client, work.id, description)
+    if (!isChanged(files, form)) return work
+    // Videos may have arrived, left or been corrected while this dialog was open.
+    const now = videosOf(await client.query({ ...workQuery(work.id), staleTime: 0, retry: false }))
+    const hasOnlyFile = files.length === 1 && now.some(({ id }) => id === files[0]?.id)
+    const newest = withNewest(form, files, now)
+    const corrected = await regroup(regroupingOf(now, newest, hasOnlyFile && now.length === 1))
+    // Only a request for a single file has its role and its episode.
+    if (corrected && hasOnlyFile && now.length > 1)
+      await regroup(regroupingOf(files, { ...newest, id: corrected.id }))
+    toast({ text: texts.regrouped })
+    void refreshLibrary(client)
+    return corrected
   })
   const problem = save.error ? errorLine(save.error) : read.isError && texts.badPicture
   return (

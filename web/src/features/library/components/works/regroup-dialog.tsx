@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { Choice, optionsOf } from '@/components/ui/choice'
@@ -14,6 +14,7 @@ import { commonTexts } from '@/lib/texts/common'
 import { dialogTexts } from '@/lib/texts/library'
 import { correctionTexts as texts } from '@/lib/texts/works'
 import { useDebounced } from '@/lib/use-debounced'
+import { useSave } from '../../api/use-save'
 import { foundWorksQuery, readFile, regroup } from '../../api/works'
 import {
   type Grouping,
@@ -28,17 +29,13 @@ import styles from '../dialogs/dialogs.module.css'
 export function RegroupDialog({ files, onClose }: { files: MediaFile[]; onClose: () => void }) {
   const client = useQueryClient()
   const [form, setForm] = useState(() => groupingOf(files))
-  const save = useMutation({
-    mutationFn: async () => {
-      // The film or the series may have been corrected while this dialog was open.
-      const now = await readFile(files[0]?.id ?? 0)
-      const isSameWork = now.work && now.work.id === files[0]?.work?.id
-      return regroup(regroupingOf(files, isSameWork ? withNewest(form, files, [now]) : form))
-    },
-    onSuccess: () => {
-      toast({ text: texts.regrouped })
-      void refreshLibrary(client)
-    },
+  const save = useSave(async () => {
+    // The film or the series may have been corrected while this dialog was open.
+    const now = await readFile(files[0]?.id ?? 0)
+    const isSameWork = now.work && now.work.id === files[0]?.work?.id
+    await regroup(regroupingOf(files, isSameWork ? withNewest(form, files, [now]) : form))
+    toast({ text: texts.regrouped })
+    void refreshLibrary(client)
   })
   const only = files.length === 1 ? files[0] : undefined
   return (
