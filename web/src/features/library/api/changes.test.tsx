@@ -107,3 +107,16 @@ test('a folder that was deleted for good does not keep the files of an Undo in t
   const changed = await applyChange(new QueryClient(), { do: 'restore', files: [1], folders: [5] })
   expect(changed.missing).toEqual([5])
 })
+
+test('a folder that was deleted meanwhile does not stop the move of the others', async () => {
+  const sent: unknown[] = []
+  server.use(
+    answer('GET /api/folders', [aFolder(5, 'Films')]),
+    answer('POST /api/folders/batch-move', ({ body }) => {
+      sent.push(body)
+      return { message: '' }
+    }),
+  )
+  await applyChange(new QueryClient(), { do: 'move', to: 7, files: [], folders: [5, 6] })
+  expect(sent).toEqual([{ ids: [5], folder_id: 7 }])
+})

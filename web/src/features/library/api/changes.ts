@@ -37,9 +37,9 @@ export function usePendingChanges(): Change[] {
   })
 }
 
-/** The server deletes an unknown folder without an error, so this asks which ones still exist. It fails if nothing is left. */
+/** Leaves out the folders that are gone: the server would report them as deleted, or move none of the others. It fails if nothing is left. */
 async function withoutGoneFolders(client: QueryClient, change: Change): Promise<Change> {
-  if (change.do !== 'delete' || change.folders.length === 0) return change
+  if (!/delete|move/.test(change.do) || change.folders.length === 0) return change
   const found = await client.query({ ...foldersQuery(change.folders), staleTime: 0, retry: false })
   const ids = new Set(found.map(({ id }) => id))
   const folders = change.folders.filter((id) => ids.has(id))

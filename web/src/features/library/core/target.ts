@@ -34,6 +34,9 @@ export function idsOf({ items, unloaded, files: ofWorks = [] }: Target): Ids {
   }
 }
 
+export const workIdsOf = ({ items }: Target) =>
+  items.flatMap((item) => (item.type === 'work' ? item.work.id : []))
+
 export function sizeOf(target: Target): number {
   return target.items.length + target.unloaded.length
 }

@@ -1,6 +1,7 @@
-import { screen, within } from '@testing-library/react'
-import { expect, test } from 'vitest'
-import { aFolder } from '@/testing/fixtures'
+import { screen, waitFor, within } from '@testing-library/react'
+import { expect, test, vi } from 'vitest'
+import { refreshLibrary } from '@/lib/library-key'
+import { aFile, aFolder, aWork } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, server } from '@/testing/server'
@@ -16,4 +17,26 @@ test('the question counts the files that a folder has now, not those that its ca
   await chooseAction(user, 'Box', 'Delete')
   const question = within(await screen.findByRole('dialog'))
   expect(await question.findByText(/2 files/)).toHaveTextContent('for good')
+})
+
+test('a film is deleted with the files that it has now, not with those that have left it', async () => {
+  const sent = vi.fn()
+  let ids = [1, 2]
+  server.use(
+    answer('GET /api/works/{id}', () =>
+      aWork(1, { play: aFile(1), files: ids.map((id) => aFile(id)) }),
+    ),
+    answer('POST /api/files/batch-delete', ({ body }) => {
+      sent(body)
+      return { message: '', deleted: 3, missing: [], ids }
+    }),
+  )
+  const { user, client } = renderApp('/films/1')
+  await chooseAction(user, 'Work 1', 'Delete')
+  await screen.findByText(/2 files/)
+  ids = [1, 3, 4]
+  void refreshLibrary(client)
+  await screen.findByText(/3 files/)
+  await user.click(screen.getByRole('button', { name: 'Move to trash' }))
+  await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids }]]))
 })

@@ -1,19 +1,27 @@
-import { useQuery } from '@tanstack/react-query'
+import { useQueries, useQuery } from '@tanstack/react-query'
 import { errorLine } from '@/lib/error-words'
 import { foldersQuery } from '@/lib/folders'
 import { isLastCopy } from '@/lib/media-file'
 import { dialogTexts as texts } from '@/lib/texts/library'
 import { trashDaysQuery } from '../../api/trash'
+import { workQuery } from '../../api/works'
 import { fileOf, isReceived } from '../../core/item'
-import { describe, idsOf, type Target } from '../../core/target'
+import { describe, idsOf, type Target, workIdsOf } from '../../core/target'
 import { folderById } from '../../core/tree'
 import { useTools } from '../tools/tools'
 import { ConfirmDeletion } from './confirm-deletion'
 
 /** Says how many files would go, and whether they could be restored. */
-export function DeleteDialog({ target, onClose }: { target: Target; onClose: () => void }) {
+export function DeleteDialog(props: { target: Target; onClose: () => void }) {
+  const { onClose } = props
   const tools = useTools()
-  const { data: days, error } = useQuery(trashDaysQuery)
+  const trash = useQuery(trashDaysQuery)
+  // Files may join or leave a work while this question is open.
+  const works = useQueries({ queries: workIdsOf(props.target).map(workQuery) })
+  const ofWorks = works.flatMap(({ data }) => data?.files.map(({ id }) => id) ?? [])
+  const target = { ...props.target, files: ofWorks }
+  const error = [trash, ...works].find((one) => one.error)?.error
+  const days = works.every((one) => one.isSuccess) ? trash.data : undefined
   const ids = idsOf(target)
   // Files may arrive in a folder while this question is open, and they would go with it.
   const { data: folders = [] } = useQuery(foldersQuery(ids.folders))
@@ -22,7 +30,7 @@ export function DeleteDialog({ target, onClose }: { target: Target; onClose: () 
     return sum + (folderById(folders, item.folder.id) ?? item.folder).total_count
   }, ids.files.length)
   const fate = days === 0 ? texts.goesForGood(files) : texts.goesToTrash(files, days ?? 0)
-  const extent = (target.files?.length ?? 0) > 1 ? `${texts.wholeWorks} ` : ''
+  const extent = ofWorks.length > 1 ? `${texts.wholeWorks} ` : ''
   return (
     <ConfirmDeletion
       title={texts.deleteTitle(describe(target))}

@@ -34,7 +34,15 @@ import { keepableIn, keepName } from '../../core/keeps'
 import { seriesOrAlbumOf } from '../../core/lists'
 import { itemsToMove } from '../../core/move-works'
 import type { Question } from '../../core/question'
-import { describe, idsOf, onlyFile, onlyItem, originOf, type Target } from '../../core/target'
+import {
+  describe,
+  idsOf,
+  onlyFile,
+  onlyItem,
+  originOf,
+  type Target,
+  workIdsOf,
+} from '../../core/target'
 import { folderById } from '../../core/tree'
 import { MAIN_ROLES, titleOfWork, withRole, type WorkDetails } from '../../core/work'
 import type { ScreenItems } from './menu-items'
@@ -142,8 +150,9 @@ export class Tools implements Actions {
       const action = isTransient(error) ? this.undoBy(change) : undefined
       toast({ text: errorLine(error), failure: true, action })
     }
-    const done = ({ missing }: Changed) => {
-      if (missing.length > 0) toast({ text: toastTexts.partlyBack, failure: true })
+    const done = ({ missing, folders }: Changed) => {
+      if (missing.length > 0 || folders.length < change.folders.length)
+        toast({ text: toastTexts.partlyBack, failure: true })
     }
     return {
       label: toastTexts.undo,
@@ -178,10 +187,10 @@ export class Tools implements Actions {
     this.list.get()?.selectNone()
     this.change(
       { do: 'move', to, ...idsOf(target) },
-      ({ missing }) =>
-        folder
-          ? toastTexts.moved(describe(target, missing), folder.name)
-          : toastTexts.movedToTop(describe(target, missing)),
+      ({ missing, folders }) => {
+        const what = describe(target, missing, folders)
+        return folder ? toastTexts.moved(what, folder.name) : toastTexts.movedToTop(what)
+      },
       origin === undefined ? undefined : (moved) => ({ do: 'move', to: origin, ...moved }),
     )
   }
@@ -193,11 +202,7 @@ export class Tools implements Actions {
     if (target.unloaded.length === 0 && target.items.every(isReceived))
       this.trash(target, toastTexts.left, true)
     else if (file && !isLastCopy(file) && days > 0) this.removeConfirmed(target, days)
-    else
-      this.withWorks(target, (works) => {
-        const files = works.flatMap((work) => work.files.map(({ id }) => id))
-        this.ask({ ask: 'delete', target: { ...target, files } })
-      })
+    else this.withWorks(target, () => this.ask({ ask: 'delete', target }))
   }
 
   removeConfirmed(target: Target, trashDays: number): void {
@@ -242,7 +247,7 @@ export class Tools implements Actions {
 
   /** Calls `run` with the works of the target once they are read; at once if it has none. */
   private withWorks(target: Target, run: (works: WorkDetails[]) => unknown): void {
-    const ids = target.items.flatMap((item) => (item.type === 'work' ? item.work.id : []))
+    const ids = workIdsOf(target)
     if (ids.length === 0) run([])
     else
       Promise.all(ids.map((id) => this.client.query(workQuery(id))))
