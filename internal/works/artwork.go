@@ -179,9 +179,11 @@ func FollowsVideo(picture, video File, work Name) bool {
 }
 
 // IsOwnFolder reports whether the folder at a path is there for a work: it is named after it, or is one for a season, a disc or subtitles.
-func IsOwnFolder(path []string, work Name) bool {
+// If a person has corrected the work of a video, corrected is its file name: the folder may have the earlier title.
+func IsOwnFolder(path []string, work Name, corrected string) bool {
 	f := newRoot().at(path)
-	return f.isOwnFolderOf(work) || (work.Kind == teleplay.WorkAlbum && !f.general && Key(work.Title) != "" && strings.Contains(Key(f.name), Key(work.Title)))
+	return f.isOwnFolderOf(work) || (corrected != "" && f.isOwnFolderOf(placeAlone(path, corrected).Work)) ||
+		(work.Kind == teleplay.WorkAlbum && !f.general && Key(work.Title) != "" && strings.Contains(Key(f.name), Key(work.Title)))
 }
 
 // sureArtwork has the words for artwork that people hardly use for a photo.

@@ -208,16 +208,17 @@ func (t *Tx) RemoveFolder(user, id int32, moveFilesTo *int32, when time.Time) er
 // Uploads need a folder that was moved or renamed: without it, their next files would go to its former place, which others may see.
 func (t *Tx) trashEmptied(user int32, files []int32, when time.Time) error {
 	var homes []FolderRef
+	var corrected []string
 	names, err := List(t, func(s Scanner) (w works.Name, err error) {
-		homes = append(homes, FolderRef{Owner: user})
-		err = s.Scan(&homes[len(homes)-1].ID, &w.Kind, &w.Key, &w.Title, &w.Year)
+		homes, corrected = append(homes, FolderRef{Owner: user}), append(corrected, "")
+		err = s.Scan(&homes[len(homes)-1].ID, &w.Kind, &w.Key, &w.Title, &w.Year, &corrected[len(homes)-1])
 		return w, err
-	}, `SELECT DISTINCT coalesce(f.folder_id, 0), w.kind, w.name_key, w.name, w.name_year FROM files f CROSS JOIN works w
-		WHERE w.id = f.work_id AND `+t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(files...))
+	}, `SELECT DISTINCT coalesce(f.folder_id, 0), w.kind, w.name_key, w.name, w.name_year, CASE WHEN f.correction IS NULL THEN '' ELSE f.file_name END
+		FROM files f CROSS JOIN works w WHERE w.id = f.work_id AND `+t.DB.Dialect.InList("f.id", "$1"), sqldb.JSONList(files...))
 	own, units := []int32{}, NewUnitFinder(t)
 	for i := 0; i < len(homes) && err == nil; i++ {
 		var chain []chainFolder
-		for chain, err = units.Chain(homes[i]); len(chain) > 1 && works.IsOwnFolder(PathOfChain(chain), names[i]); {
+		for chain, err = units.Chain(homes[i]); len(chain) > 1 && works.IsOwnFolder(PathOfChain(chain), names[i], corrected[i]); {
 			own, chain = append(own, chain[len(chain)-1].ID), chain[:len(chain)-1]
 		}
 	}

@@ -106,6 +106,17 @@ func TestDeletionHasTheCorrectedTitle(t *testing.T) {
 	})
 }
 
+func TestOwnFolderGoesAlongWithItsEarlierTitle(t *testing.T) {
+	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
+		const episode = "Shows/Tides/Season 1/Tides S01E01.mkv"
+		ids := tc.AddPaths(t, tc.A, episode)
+		tc.Describe(t, nil)
+		tc.Correct(t, works.Correction{Kind: teleplay.WorkSeries, Title: "Harbour"}, teleplay.File{ID: ids[episode], User: tc.A})
+		deleteFiles(t, tc, withAll, ids[episode])
+		check.Equal(t, inPlace(t, tc, ids), []string{"Shows"})
+	})
+}
+
 func TestDeletionContinues(t *testing.T) {
 	catalogtest.Run(t, func(t *testing.T, tc *catalogtest.Catalog) {
 		ids, continues := tc.AddPaths(t, tc.A, "Papers/a.txt", "b.txt", "c.txt"), teleplay.TrashOptions{Continues: true}
