@@ -1,27 +1,42 @@
-import { useQueries, useQuery } from '@tanstack/react-query'
+import { useInfiniteQuery, useQueries, useQuery } from '@tanstack/react-query'
+import { ROOT } from '@/config/paths'
+import { ApiError } from '@/lib/api-error'
 import { errorLine } from '@/lib/error-words'
 import { foldersQuery } from '@/lib/folders'
 import { isLastCopy } from '@/lib/media-file'
 import { dialogTexts as texts } from '@/lib/texts/library'
+import { seriesListQuery } from '../../api/series'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
-import { fileOf, isReceived } from '../../core/item'
+import { fileOf, isReceived, type Item } from '../../core/item'
 import { describe, idsOf, type Target, workIdsOf } from '../../core/target'
 import { folderById } from '../../core/tree'
 import { useTools } from '../tools/tools'
 import { ConfirmDeletion } from './confirm-deletion'
 
+/** Returns the target with the files that its works and series have now, because these may change while the question is open. */
+function usePresentFiles(asked: Target) {
+  const works = useQueries({ queries: workIdsOf(asked).map(workQuery) })
+  const listed = useInfiniteQuery({ ...seriesListQuery(asked.folder ?? ROOT), enabled: false }).data
+  const items = asked.items.flatMap<Item>((item) => {
+    if (item.type !== 'series' || asked.folder === undefined) return item
+    const series = listed?.find(({ key }) => key === item.series.key)
+    return series ? { ...item, series } : []
+  })
+  const error =
+    items.length < asked.items.length
+      ? new ApiError(404, 'not_found', '')
+      : works.find((one) => one.error)?.error
+  const files = works.flatMap(({ data }) => data?.files.map(({ id }) => id) ?? [])
+  return { target: { ...asked, items, files }, error }
+}
+
 /** Says how many files would go, and whether they could be restored. */
-export function DeleteDialog(props: { target: Target; onClose: () => void }) {
-  const { onClose } = props
+export function DeleteDialog({ target: asked, onClose }: { target: Target; onClose: () => void }) {
   const tools = useTools()
   const trash = useQuery(trashDaysQuery)
-  // Files may join or leave a work while this question is open.
-  const works = useQueries({ queries: workIdsOf(props.target).map(workQuery) })
-  const ofWorks = works.flatMap(({ data }) => data?.files.map(({ id }) => id) ?? [])
-  const target = { ...props.target, files: ofWorks }
-  const error = [trash, ...works].find((one) => one.error)?.error
-  const days = works.every((one) => one.isSuccess) ? trash.data : undefined
+  const { target, error: unread } = usePresentFiles(asked)
+  const [days, error] = unread ? [undefined, unread] : [trash.data, trash.error]
   const ids = idsOf(target)
   // Files may arrive in a folder while this question is open, and they would go with it.
   const { data: folders = [] } = useQuery(foldersQuery(ids.folders))
@@ -30,7 +45,7 @@ export function DeleteDialog(props: { target: Target; onClose: () => void }) {
     return sum + (folderById(folders, item.folder.id) ?? item.folder).total_count
   }, ids.files.length)
   const fate = days === 0 ? texts.goesForGood(files) : texts.goesToTrash(files, days ?? 0)
-  const extent = ofWorks.length > 1 ? `${texts.wholeWorks} ` : ''
+  const extent = target.files.length > 1 ? `${texts.wholeWorks} ` : ''
   return (
     <ConfirmDeletion
       title={texts.deleteTitle(describe(target))}
