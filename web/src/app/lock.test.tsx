@@ -116,6 +116,19 @@ test('without a PIN, a child’s page waits for the parent’s answer in the bot
   await button('Account, Ada Lovelace')
 })
 
+test('a child’s page waits on for the answer after a lost request', async () => {
+  vi.useFakeTimers({ shouldAdvanceTime: true })
+  onTestFinished(() => void vi.useRealTimers())
+  const state = login({ has_pin: false, profile: mia, scope: 'watch' })
+  const { user } = renderApp('/')
+  await user.click(await button(/^Ada/))
+  await screen.findByText(/to allow this in Telegram/)
+  server.use(http.post('/api/auth/profile', () => HttpResponse.error(), { once: true }))
+  state.allowed = true
+  await act(() => vi.advanceTimersByTimeAsync(4_000))
+  await button('Account, Ada Lovelace')
+})
+
 test('a child’s page that has stopped asking does not say that it waits', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   onTestFinished(() => void vi.useRealTimers())

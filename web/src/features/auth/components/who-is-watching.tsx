@@ -2,7 +2,7 @@ import { Check, Lock } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Button } from '@/components/ui/button'
 import { ProfilePicture } from '@/components/ui/profile-picture'
-import { hasCode } from '@/lib/api-error'
+import { hasCode, isTransient } from '@/lib/api-error'
 import type { Schemas } from '@/lib/api.gen'
 import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { errorLine } from '@/lib/error-words'
@@ -49,16 +49,18 @@ export function WhoIsWatching({ me, profiles }: Props) {
 
   const [chosenAt, setChosenAt] = useState(0)
   const { mutate, variables, submittedAt } = change
-  // Afterwards the server's answer is shown, which says to choose the profile again.
-  const waiting =
-    hasCode(change.error, 'confirmation_required') && submittedAt - chosenAt <= ASK_FOR
+  const repeated = asked === undefined && submittedAt - chosenAt >= ASK_EVERY
+  const unanswered =
+    hasCode(change.error, 'confirmation_required') || (repeated && isTransient(change.error))
+  // After ASK_FOR the server's answer is shown, which says to choose the profile again.
+  const waiting = unanswered && submittedAt - chosenAt <= ASK_FOR
   useEffect(() => {
     if (!waiting || variables === undefined) return
     const timer = setTimeout(() => mutate(variables), ASK_EVERY)
     return () => clearTimeout(timer)
   }, [waiting, mutate, variables, submittedAt])
   // The note stays while the request is repeated.
-  const repeating = change.isPending && asked === undefined && submittedAt - chosenAt >= ASK_EVERY
+  const repeating = change.isPending && repeated
 
   const locked = me.locked === true
   const guarded = me.has_pin === true && (why !== 'logged-in' || locked || needsPinToLeave(me))
