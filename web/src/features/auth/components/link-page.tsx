@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { Link, useLocation } from '@tanstack/react-router'
+import { Link, Navigate, useLocation } from '@tanstack/react-router'
 import { Link2Off } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Button, buttonClass } from '@/components/ui/button'
@@ -33,7 +33,8 @@ export function LinkPage() {
   const hash = useLocation({ select: (at) => at.hash })
   const inAddress = linkKey(hash) ?? initData(hash)
   const [secret, setSecret] = useState({ key: linkKey(hash), words: initData(hash) })
-  if (inAddress !== undefined && inAddress !== (secret.key ?? secret.words)) {
+  const found = secret.key ?? secret.words
+  if (inAddress !== undefined && inAddress !== found) {
     setSecret({ key: linkKey(hash), words: initData(hash) })
   }
 
@@ -41,17 +42,17 @@ export function LinkPage() {
     if (inAddress !== undefined) window.history.replaceState(window.history.state, '', paths.link)
   }, [inAddress])
 
+  // A reload has lost the key. The link itself may still work.
+  if (found === undefined) return <Navigate to={paths.login} replace />
   return (
     <LoginGuard>
       <Entrance>
         {secret.key !== undefined ? (
-          <LinkLogin linkKey={secret.key} />
-        ) : secret.words === undefined ? (
-          <DeadLink />
+          <LinkLogin linkKey={found} />
         ) : window.parent === window ? (
-          <MiniApp words={secret.words} />
+          <MiniApp words={found} />
         ) : (
-          <NewTab words={secret.words} />
+          <NewTab words={found} />
         )}
       </Entrance>
     </LoginGuard>

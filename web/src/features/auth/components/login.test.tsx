@@ -140,9 +140,15 @@ test('the bot’s link: a name, one press, in', async () => {
   expect(keys).toEqual([{ key: 'KEY', peek: true }, { key: 'KEY' }])
 })
 
-test.each([['/auth#k=OLD'], ['/auth']])('a dead link, %s: the next step', async (address) => {
+test('a reloaded link, whose key has left the address: the login page', async () => {
+  renderApp('/auth')
+  expect(await screen.findByText('47')).toBeInTheDocument()
+  expect(screen.getByText('/web')).toBeInTheDocument()
+})
+
+test('a dead link: the next step', async () => {
   server.use(failing('POST /api/auth/web-link', 410, 'code_expired'))
-  renderApp(address)
+  renderApp('/auth#k=OLD')
   await heading('This link does not work any more')
   expect(screen.getByText('/web')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Log in with a code' })).toHaveAttribute('href', '/login')
