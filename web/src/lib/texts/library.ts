@@ -221,6 +221,7 @@ export const dialogTexts = {
       ? t('Delete “{name}”?', { name: what })
       : plural(what, 'Delete {count} item?', 'Delete {count} items?'),
   wholeWorks: t('This deletes every version, episode, song and extra, in all folders.'),
+  withCompanions: t('Any related subtitles, artwork and NFO files are deleted too.'),
   toTrash: t('Move to trash'),
   forGood: t('Delete for good'),
   goesToTrash: (files: number, days: number) =>

@@ -41,7 +41,7 @@ test('a film is deleted with the files that it has now, not with those that have
   await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids }]]))
 })
 
-test('the card of a series is deleted with the episodes that it has now', async () => {
+test('the card of a series is deleted with the episodes that it has now, and their subtitles', async () => {
   const counts = { episodes: 3, seasons: 1, watched: 0, at_home_episodes: 0, kept: false }
   const files = { cover: aFile(1), next: null, file_ids: [1, 2, 3] }
   const series = { key: 'pier', work_id: 1, name: 'Pier', ...counts, ...files }
@@ -51,5 +51,5 @@ test('the card of a series is deleted with the episodes that it has now', async 
   await screen.findByText(/3 files/)
   series.file_ids.pop()
   void refreshLibrary(client)
-  expect(await screen.findByText(/2 files/)).toBeVisible()
+  expect(await screen.findByText(/2 files/)).toHaveTextContent(/subtitles.* are deleted too/)
 })

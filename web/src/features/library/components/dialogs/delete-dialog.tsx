@@ -3,7 +3,7 @@ import { ROOT } from '@/config/paths'
 import { ApiError } from '@/lib/api-error'
 import { errorLine } from '@/lib/error-words'
 import { foldersQuery } from '@/lib/folders'
-import { isLastCopy } from '@/lib/media-file'
+import { isLastCopy, isPlayable } from '@/lib/media-file'
 import { dialogTexts as texts } from '@/lib/texts/library'
 import { seriesListQuery } from '../../api/series'
 import { trashDaysQuery } from '../../api/trash'
@@ -31,6 +31,13 @@ function usePresentFiles(asked: Target) {
   return { target: { ...asked, items, files }, error }
 }
 
+/** Only the server knows what goes along with single files. The counts of works and folders include it. */
+function mayHaveCompanions({ items, unloaded, survivors }: Target): boolean {
+  const takesSome = (item: Item) =>
+    item.type === 'series' || (item.type === 'file' && isPlayable(item.file))
+  return survivors === undefined && (unloaded.length > 0 || items.some(takesSome))
+}
+
 /** Says how many files would go, and whether they could be restored. */
 export function DeleteDialog({ target: asked, onClose }: { target: Target; onClose: () => void }) {
   const tools = useTools()
@@ -46,10 +53,11 @@ export function DeleteDialog({ target: asked, onClose }: { target: Target; onClo
   }, ids.files.length)
   const fate = days === 0 ? texts.goesForGood(files) : texts.goesToTrash(files, days ?? 0)
   const extent = target.files.length > 1 ? `${texts.wholeWorks} ` : ''
+  const uncounted = mayHaveCompanions(target) ? ` ${texts.withCompanions}` : ''
   return (
     <ConfirmDeletion
       title={texts.deleteTitle(describe(target))}
-      text={days !== undefined ? extent + fate : error ? errorLine(error) : ''}
+      text={days !== undefined ? extent + fate + uncounted : error ? errorLine(error) : ''}
       deletion={{ ids }}
       forGood={days === 0}
       marked={target.items.flatMap((item) => fileOf(item) ?? []).filter(isLastCopy).length}
