@@ -27,7 +27,11 @@ export function watchEntries(
 
 /** Returns the cards of Continue watching or of Next up. */
 export function offerEntries(files: MediaFile[], offer: Offer): Entry[] {
-  return watchEntries(files).map((entry) => ({ ...entry, item: { ...entry.item, offer } }))
+  return watchEntries(files).map((entry, i) => ({
+    ...entry,
+    // The card of a part is named after that part.
+    item: { ...entry.item, offer, whole: !files[i]?.work?.part },
+  }))
 }
 
 /** Returns the cards of the albums with music, or of the audiobooks. */

@@ -12,7 +12,8 @@ export type Offer = 'started' | 'next'
 
 /** What a card stands for. */
 export type Item =
-  | { type: 'file'; file: MediaFile; offer?: Offer }
+  /** With `whole`, the list has one card for all versions and parts of a film or an episode. */
+  | { type: 'file'; file: MediaFile; offer?: Offer; whole?: boolean }
   /** With `film`, the card looks like that film and opens its page. */
   | { type: 'folder'; folder: Folder; film?: Work }
   | { type: 'series'; series: Series }

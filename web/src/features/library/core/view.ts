@@ -126,6 +126,13 @@ export function queryOf(view: View, usualSort: Sort, look?: View['view']): FileQ
   }
 }
 
+/** Reports whether the server lists only one of the versions and parts that share a heart. */
+export const hasOneFilePerTitle = (query: FileQuery) =>
+  query.favorite === '1' &&
+  query.recursive === '1' &&
+  query.folder_id === ROOT &&
+  (query.search ?? query.min_size ?? query.max_size) === undefined
+
 /** Reports whether a listed file still belongs to its list after a change. */
 export function stillMatches(file: MediaFile, query: FileQuery): boolean {
   const fits = (flag: string | undefined, is: boolean) =>

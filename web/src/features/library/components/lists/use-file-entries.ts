@@ -9,7 +9,7 @@ import { usePathsOfCopies } from '../../api/folders'
 import { fileAfter } from '../../core/change'
 import { type Entry, fileEntry } from '../../core/item'
 import type { FileQuery } from '@/lib/neighbours'
-import { stillMatches } from '../../core/view'
+import { hasOneFilePerTitle, stillMatches } from '../../core/view'
 
 /** Pages that are scrolled past in less than so many ms are not read. */
 export const PASSING = 80
@@ -24,10 +24,10 @@ const combine = (results: UseQueryResult<Page>[]) => ({
 const lastEntries = new WeakMap<MediaFile, Entry>()
 
 /** Returns the same entry as last time if nothing has changed, so that its card is not drawn again. */
-function entryOf(file: MediaFile, title: string | undefined): Entry {
+function entryOf(file: MediaFile, title: string | undefined, whole: boolean): Entry {
   const last = lastEntries.get(file)
-  if (last && last.title === title) return last
-  const entry = fileEntry(file, title)
+  if (last?.item.type === 'file' && last.title === title && last.item.whole === whole) return last
+  const entry: Entry = { ...fileEntry(file, title), item: { type: 'file', file, whole } }
   lastEntries.set(file, entry)
   return entry
 }
@@ -83,10 +83,11 @@ export function useFileEntries(query: FileQuery | undefined, wanted: string, byF
       }),
     )
     const titles = byFileName ? files.map((file) => file.file_name) : cardTitles(files, pathOf)
+    const whole = !byFileName && hasOneFilePerTitle(query)
     const all = Array<Entry | undefined>(pages[0].total).fill(undefined)
     files.forEach((file, i) => {
       const place = places.get(file.id) ?? 0
-      if (place < all.length) all[place] = entryOf(file, titles[i])
+      if (place < all.length) all[place] = entryOf(file, titles[i], whole)
     })
     return leaving.size > 0 ? all.filter((_, place) => !leaving.has(place)) : all
   }, [query, pages, changes, byFileName, pathOf])

@@ -29,7 +29,7 @@ export function listenForDrops(tools: Tools, signal: AbortSignal): void {
     end()
     if (!drop) return
     event.preventDefault()
-    tools.move(drop.target, folderOf(drop.place))
+    dropInto(tools, drop.target, drop.place)
   }
   document.addEventListener('dragenter', onOver, { signal })
   document.addEventListener('dragover', onOver, { signal })
@@ -71,7 +71,7 @@ export function dragByKeys(tools: Tools, target: Target): void {
     } else if (!event.repeat) {
       end()
       giveBack()
-      if (event.key === 'Enter' && place) tools.move(target, folderOf(place))
+      if (event.key === 'Enter' && place) dropInto(tools, target, place)
     }
   }
 
@@ -83,6 +83,10 @@ export function dragByKeys(tools: Tools, target: Target): void {
   })
   document.addEventListener('keydown', onKey, options)
   document.addEventListener('pointerdown', end, options)
+}
+
+function dropInto(tools: Tools, cards: Target, place: HTMLElement): void {
+  tools.withMovables(cards, (target) => tools.move(target, folderOf(place)))
 }
 
 function folderOf(place: HTMLElement): number {

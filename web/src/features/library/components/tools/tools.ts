@@ -25,6 +25,7 @@ import { downloadAll } from '../../api/download-all'
 import { knownFolders } from '../../api/folders'
 import { removeKeep } from '../../api/keeps'
 import { markFavouriteWorks } from '../../api/lists'
+import { readWorks } from '../../api/read-works'
 import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
 import type { Change, Changed } from '../../core/change'
@@ -34,15 +35,7 @@ import { keepableIn, keepName } from '../../core/keeps'
 import { seriesOrAlbumOf } from '../../core/lists'
 import { itemsToMove } from '../../core/move-works'
 import type { Question } from '../../core/question'
-import {
-  describe,
-  idsOf,
-  onlyFile,
-  onlyItem,
-  originOf,
-  type Target,
-  workIdsOf,
-} from '../../core/target'
+import { describe, idsOf, onlyFile, onlyItem, originOf, type Target } from '../../core/target'
 import { folderById } from '../../core/tree'
 import { MAIN_ROLES, titleOfWork, withRole, type WorkDetails } from '../../core/work'
 import type { ScreenItems } from './menu-items'
@@ -161,7 +154,12 @@ export class Tools implements Actions {
   }
 
   askWhereTo(target: Target): void {
-    this.withWorks(target, async (works) => {
+    this.withMovables(target, (all) => this.ask({ ask: 'move', target: all }))
+  }
+
+  /** Calls `run` with the files and folders that move with the cards. */
+  withMovables(cards: Target, run: (target: Target) => void): void {
+    this.withWorks(cards, async (works, target) => {
       const ids = works.flatMap(({ files }) => files.map((file) => file.folder_id))
       const folders = works.length > 0 ? await this.client.query(foldersQuery(ids)) : []
       const items: Item[] = target.items.filter((item) => item.type !== 'work')
@@ -173,7 +171,7 @@ export class Tools implements Actions {
         }
         items.push(...own)
       }
-      this.ask({ ask: 'move', target: { ...target, items } })
+      run({ ...target, items })
     })
   }
 
@@ -196,13 +194,15 @@ export class Tools implements Actions {
   }
 
   /** Deletes one file at once if it can be restored and is no last copy. For anything else it asks first. */
-  remove(target: Target): void {
+  remove(cards: Target): void {
     const days = this.client.getQueryData(trashDaysQuery.queryKey) ?? 0
-    const file = onlyFile(target)
-    if (target.unloaded.length === 0 && target.items.every(isReceived))
-      this.trash(target, toastTexts.left, true)
-    else if (file && !isLastCopy(file) && days > 0) this.removeConfirmed(target, days)
-    else this.withWorks(target, () => this.ask({ ask: 'delete', target }))
+    this.withWorks(cards, (_, target) => {
+      const file = onlyFile(target)
+      if (target.unloaded.length === 0 && target.items.every(isReceived))
+        this.trash(target, toastTexts.left, true)
+      else if (file && !isLastCopy(file) && days > 0) this.removeConfirmed(target, days)
+      else this.ask({ ask: 'delete', target })
+    })
   }
 
   removeConfirmed(target: Target, trashDays: number): void {
@@ -228,6 +228,10 @@ export class Tools implements Actions {
     const items = target.items
       .filter((item) => favorite === undefined || !seriesOrAlbumOf(item))
       .map((item) => (item.type === 'folder' && item.film ? workEntry(item.film).item : item))
+      // Versions share their marks, so only the parts of a title must be read.
+      .map((item) =>
+        item.type === 'file' && !item.file.work?.part ? { ...item, whole: false } : item,
+      )
     const works = target.items.flatMap((item) => seriesOrAlbumOf(item)?.id ?? [])
     if (favorite !== undefined && works.length > 0)
       markFavouriteWorks(this.client, works, favorite).catch(toastError)
@@ -238,21 +242,18 @@ export class Tools implements Actions {
   }
 
   /** Calls `run` with the target, to which the files of its works are added. */
-  private withFiles(target: Target, run: (target: Target) => void): void {
-    this.withWorks(target, (works) => {
+  private withFiles(cards: Target, run: (target: Target) => void): void {
+    this.withWorks(cards, (works, target) => {
       const ids = works.flatMap(({ files }) => withRole(files, ...MAIN_ROLES).map(({ id }) => id))
       run({ ...target, files: ids })
     })
   }
 
-  /** Calls `run` with the works of the target once they are read; at once if it has none. */
-  private withWorks(target: Target, run: (works: WorkDetails[]) => unknown): void {
-    const ids = workIdsOf(target)
-    if (ids.length === 0) run([])
-    else
-      Promise.all(ids.map((id) => this.client.query(workQuery(id))))
-        .then(run)
-        .catch(toastError)
+  /** Calls `run` with what the cards stand for, and with the works among that; at once if nothing must be read. */
+  private withWorks(cards: Target, run: (works: WorkDetails[], target: Target) => unknown): void {
+    const read = readWorks(this.client, cards)
+    if (read) read.then(({ works, target }) => run(works, target)).catch(toastError)
+    else run([], cards)
   }
 
   withWork(id: number, run: (work: WorkDetails) => void): void {
@@ -274,10 +275,10 @@ export class Tools implements Actions {
 
   download(target: Target): void {
     const item = onlyItem(target)
-    const film = item?.type === 'work' ? fileOf(item) : undefined
+    const file = item?.type === 'folder' ? undefined : item && fileOf(item)
     // A film in several parts becomes an archive.
-    const file = film?.work?.role === 'version' ? film : onlyFile(target)
-    if (file) download(file).catch(toastError)
+    const isFilm = item?.type === 'work' || (item?.type === 'file' && item.whole)
+    if (file && !(isFilm && file.work?.role === 'part')) download(file).catch(toastError)
     else this.withFiles(target, (all) => void downloadAll(all, this.folders).catch(toastError))
   }
 

@@ -1,0 +1,61 @@
+import { screen, waitFor } from '@testing-library/react'
+import { expect, test, vi } from 'vitest'
+import type { MediaFile } from '@/lib/media-file'
+import { aFile, aWork } from '@/testing/fixtures'
+import { chooseAction } from '@/testing/menu'
+import { renderApp } from '@/testing/render-app'
+import { answer, server } from '@/testing/server'
+
+type Place = NonNullable<MediaFile['work']>
+
+function inWork(id: number, place: Partial<Place>) {
+  const none = { season: null, episode: null, part: null, label: null, backdrop_url: null }
+  const film = { id: 1, kind: 'film', title: 'Work 1', year: 2019, role: 'version' } as const
+  return aFile(id, { favorite: true, work: { ...film, ...none, ...place } })
+}
+
+const versions = [inWork(1, {}), inWork(2, {})]
+const episodes = [1, 1, 2].map((episode, i) =>
+  inWork(i + 1, { kind: 'series', role: 'episode', season: 1, episode }),
+)
+
+function serve(files: MediaFile[]) {
+  const sent = vi.fn()
+  server.use(
+    answer('GET /api/files', {
+      files: files.slice(0, 1),
+      total: 1,
+      page: 1,
+      per_page: 100,
+      next_cursor: null,
+    }),
+    answer('GET /api/works/{id}', aWork(1, { kind: files[0]?.work?.kind, play: files[0], files })),
+    answer('POST /api/files/batch-delete', ({ body }) => {
+      sent(body)
+      return { message: '', deleted: 1, missing: [], ids: [1] }
+    }),
+  )
+  return sent
+}
+
+test.each([
+  ['a film', versions],
+  ['an episode', episodes],
+])('the card of %s in Favourites is deleted with all its versions', async (_, files) => {
+  const sent = serve(files)
+  const { user } = renderApp('/favourites')
+  await chooseAction(user, 'Film 1.mp4', 'Delete')
+  await screen.findByText(/2 files/)
+  await user.click(screen.getByRole('button', { name: 'Move to trash' }))
+  await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids: [1, 2] }]]))
+})
+
+test.each(['/favourites?view=list', '/favourites?size=medium', '/recent'])(
+  'a card in %s is only its file',
+  async (address) => {
+    const sent = serve(versions)
+    const { user } = renderApp(address)
+    await chooseAction(user, 'Film 1.mp4', 'Delete')
+    await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids: [1] }]]))
+  },
+)
