@@ -13,20 +13,23 @@ import { type Loaded, player } from '../engine/player'
 import { leaveToVLC } from '../skin/menus'
 import styles from './notes.module.css'
 
-/** Returns whether a note that goes away by itself is still shown. */
-function useBriefly() {
+/** Returns whether a note that goes away by itself is still shown. Its time runs only while `counts` is true. */
+function useBriefly(counts = true) {
   const [shown, setShown] = useState(true)
   useEffect(() => {
+    if (!counts) return
     const timer = setTimeout(() => setShown(false), 8_000)
     return () => clearTimeout(timer)
-  }, [])
+  }, [counts])
   return [shown, setShown] as const
 }
 
 /** Says what a step lacks, or why the player has taken it after another one. */
 export function StepNote({ step }: { step: Step }) {
   const { plan, fault } = useStore(player.film)
-  const [shown] = useBriefly()
+  const { opened, waiting } = useStore(player.state)
+  // The reason may explain why the first picture takes long.
+  const [shown] = useBriefly(opened && !waiting)
   const cause = fault && playerTexts.fault[fault.cause]
   const text = step.flawed
     ? [cause && asSentence(cause), step.reason, plan?.advice].filter(Boolean).join(' ')
