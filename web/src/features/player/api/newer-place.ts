@@ -27,7 +27,10 @@ async function read(file: MediaFile, known: MediaFile[], signal: AbortSignal) {
   if (isUnsent(file.id)) throw unreachable()
   const { files, play } = await readPlace(file, signal)
   const since = newest(known.flatMap((one) => [one.progress_updated, savedAt.get(one.id)]))
-  return newest(files.map((one) => one.progress_updated)) > since ? play : undefined
+  const saved = newest(files.map((one) => one.progress_updated))
+  // Marking a file as unwatched deletes its place.
+  const deleted = saved === 0 && since > 0 && !file.work?.book
+  return saved > since || deleted ? play : undefined
 }
 
 /** Returns the files that share a place with this one, and the one that has it now. */

@@ -127,6 +127,19 @@ test('a film that has waited in a hidden tab starts at the newer place', async (
   await waitFor(() => expect(player.state.get().time).toBe(282))
 })
 
+test.each([
+  ['finished', LATER],
+  ['marked as unwatched', null],
+])('a later film of a list starts at its beginning if it was %s elsewhere', async (_, updated) => {
+  await open(aFile(3))
+  act(() => player.playList([aFile(3), aFile(1, { start_at: 300, progress_updated: SAVED })], 0))
+  server.use(answer('GET /api/files/{id}', aFile(1, { start_at: 0, progress_updated: updated })))
+  act(() => player.next())
+  await waitFor(() =>
+    expect([player.current.get()?.file.id, player.state.get().time]).toEqual([1, 0]),
+  )
+})
+
 const songs = [aFile(2, { file_type: 'audio', duration: 60 }), aFile(1, { file_type: 'audio' })]
 
 test.each([

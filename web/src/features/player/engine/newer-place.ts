@@ -28,9 +28,13 @@ export async function followNewerPlace(player: Player, loaded: Loaded | undefine
   ])
   if (!waits()) return
   const same = newer?.id === file.id
+  // A file that was finished elsewhere starts again, unless somebody here is in the middle of it.
+  const counts = (start: number) => start > 0 || time === loaded.start
   const moves =
     newer &&
-    (same ? newer.start_at > 0 && Math.abs(newer.start_at - time) > NEAR : placeOf(newer.id) >= 0)
+    (same
+      ? counts(newer.start_at) && Math.abs(newer.start_at - time) > NEAR
+      : placeOf(newer.id) >= 0)
   if (!moves) reporter.release()
   if (!moves || player.current.get() !== loaded) return
   if (same) {
