@@ -30,9 +30,10 @@ export function MiniPlayer() {
   // An earlier page may have left places unsent.
   useEffect(() => void progressSaved(), [])
   const restored = useKeptQueue().isSuccess
+  const taken = useStore(player.kept.taken)
   useEffect(() => {
     if (restored && !player.current.get()) loadKeptQueue('paused')
-  }, [restored, loaded])
+  }, [restored, loaded, taken])
   const hadSong = useRef(false)
   // A film that follows a song gets the whole screen.
   useEffect(() => {

@@ -21,10 +21,9 @@ export function openFile(file: MediaFile, startAt?: number): void {
 
 /** Handles an address that has opened its file before. That of a song stands for the queue, wherever it is now. */
 export function showAgain(file: MediaFile): void {
-  const song = () => (player.current.get()?.film ? undefined : player.current.get()?.file)
-  if (file.file_type === 'audio' && !song()) loadKeptQueue('when-seen')
+  if (file.file_type === 'audio' && !loadedSong()) loadKeptQueue('when-seen')
   if (player.current.get()?.file.id === file.id) return
-  const present = file.file_type === 'audio' && song()
+  const present = file.file_type === 'audio' && loadedSong()
   if (present) player.onAdvance?.(present)
   else openFile(file)
 }
@@ -58,3 +57,18 @@ function chooseSong(file: MediaFile): void {
     () => undefined, // the song plays alone
   )
 }
+
+const loadedSong = () => (player.current.get()?.film ? undefined : player.current.get()?.file)
+
+// The tabs of a browser share the queue.
+addEventListener('storage', () => {
+  const playing = () => (player.state.get().playing ? loadedSong()?.id : undefined)
+  void player.kept.takeOver(playing, ({ queue }) => {
+    const [before, file] = [loadedSong(), queue.songs[queue.at]?.file]
+    if (!before || !file) return
+    player.queue.set(queue)
+    if (before.id === file.id) return
+    loadKeptQueue('paused')
+    player.onAdvance?.(file)
+  })
+})
