@@ -39,6 +39,10 @@ test('it begins where it was left', () => {
   expect(acts).toEqual([{ do: 'seek', to: 42 }])
 })
 
+test('a seek to the beginning counts while the film loads', () => {
+  expect(after({ type: 'seek', to: 0 }, opened).acts).toEqual([{ do: 'seek', to: 0 }])
+})
+
 test('a browser that wants a press first', () => {
   const { state } = after({ type: 'refused' }, opened, { type: 'ready' })
   expect(state).toMatchObject({ playing: false, waiting: false })

@@ -210,7 +210,8 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
     case 'opened':
       return [
         { ...state, step: 'here', opened: true, from: state.time },
-        ...(state.time > 0 ? [{ do: 'seek', to: state.time } as const] : []),
+        // After a seek to 0 during the load, the element would still start at the second in its address.
+        ...(state.time > 0 || state.stale ? [{ do: 'seek', to: state.time } as const] : []),
       ]
     case 'ready': {
       // One that was silent for long goes on by itself.
