@@ -69,3 +69,11 @@ test.each([
   storeElsewhere([8, 9])
   await wantQueue([8, 9], 8, { time: 7, playing: false })
 })
+
+test('a paused tab that adds a song keeps the second that another tab has reached', async () => {
+  await listen()
+  act(() => player.toggle())
+  writeKept(viewer(), 'queue', { songs: [1, 2, 3], at: 1, repeat: 'off', time: 90 })
+  act(() => void player.addSongs([song(4)], 'last'))
+  expect(stored()).toMatchObject({ songs: [1, 2, 3, 4], time: 90 })
+})

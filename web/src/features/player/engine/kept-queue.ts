@@ -55,7 +55,13 @@ export class KeptQueue {
       (music.queue.songs !== before?.queue.songs || music.queue.repeat !== before.queue.repeat)
     if (!changed && stored && contentsOf(stored) !== this.contents) return
     this.contents = own && contentsOf(own)
-    writeKept(viewer, 'queue', music && { ...own, time: music.time })
+    // While this tab has stood still, another one may have played on in the song.
+    const stood = before && moved === 0 && stored?.songs[stored.at] === own?.songs[own.at]
+    writeKept(
+      viewer,
+      'queue',
+      music && { ...own, time: stood && stored ? stored.time : music.time },
+    )
   }
 
   /**
