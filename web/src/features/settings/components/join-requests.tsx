@@ -32,6 +32,8 @@ export function JoinRequests() {
       await call('PUT /api/admin/join-requests/{id}', { path: { id }, body: { state: 'refused' } })
       toast({ text: texts.refused(name) })
     })
+  // By the time of a late answer, the dialog of the next person may be open.
+  const close = () => setAllowing((now) => (now?.id === allowing?.id ? undefined : now))
   return (
     <>
       {waiting.length > 0 && (
@@ -65,7 +67,7 @@ export function JoinRequests() {
           </Rows>
         </Group>
       )}
-      {allowing && <AllowDialog request={allowing} onClose={() => setAllowing(undefined)} />}
+      {allowing && <AllowDialog request={allowing} onClose={close} />}
     </>
   )
 }

@@ -1,4 +1,5 @@
 import { screen, waitFor, within } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
 import { expect, test } from 'vitest'
 import { aFolder, aUser } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
@@ -51,6 +52,32 @@ test('Allow offers the own folders, and keeps the choice after a failure', async
   await user.click(await button('Allow'))
   await waitFor(() => expect(screen.queryByText('Waiting to join')).toBeNull())
   expect(sent).toEqual(['7', { state: 'allowed', view_folder_ids: [1], add_folder_ids: [2] }])
+})
+
+test('a late answer for one person leaves the dialog of the next one open', async () => {
+  let release: () => void = () => undefined
+  const released = new Promise<void>((resolve) => (release = resolve))
+  server.use(
+    folders,
+    answer('GET /api/auth/me', { ...aUser, admin: true }),
+    answer('GET /api/admin/users', { users: [], total: 0, page: 1, per_page: 100 }),
+    answer('GET /api/admin/join-requests', [
+      { id: 7, name: 'Carol', username: null, telegram_id: 99 },
+      { id: 8, name: 'Dan', username: null, telegram_id: 100 },
+    ]),
+    http.put('/api/admin/join-requests/7', async () => {
+      await released
+      return new HttpResponse(null, { status: 204 })
+    }),
+  )
+  const { user } = renderApp('/settings/people')
+  await user.click(await button('Allow Carol'))
+  await user.click(await button('Allow'))
+  await user.click(await button('Cancel'))
+  await user.click(await button('Allow Dan'))
+  release()
+  await screen.findByText('Carol may now use the library.')
+  expect(screen.getByRole('dialog', { name: 'Allow Dan' })).toBeVisible()
 })
 
 test('Allow shows no smaller right than the person will have', async () => {
