@@ -106,6 +106,17 @@ test('a link that another device has revoked leaves the list', async () => {
   expect(await screen.findByText('No public links')).toBeVisible()
 })
 
+test('the dialog of the last link stays if another device revokes it, and says so', async () => {
+  const links = [link(1)]
+  const { press } = open(<LinkList />, links)
+  server.use(failing('PATCH /api/links/{id}', 404, 'not_found'))
+  await press(/^Change the link/)
+  links.pop()
+  await press('Save')
+  await screen.findByText('No public links')
+  await waitFor(() => expect(screen.getByRole('dialog')).toHaveTextContent('not here any more'))
+})
+
 test('the open list shows a link from another device', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'], shouldAdvanceTime: true })
   onTestFinished(() => {

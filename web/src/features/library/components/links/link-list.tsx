@@ -14,28 +14,30 @@ import { LinkRow } from './link-row'
 export function LinkList() {
   const [changed, setChanged] = useState<Schemas['Link']>()
   return (
-    <Answered query={useQuery({ ...linksQuery, refetchInterval: 5_000 })}>
-      {(links) =>
-        links.length === 0 ? (
-          <Notice icon={<Globe size={30} />} title={texts.none}>
-            {texts.noneHint}
-          </Notice>
-        ) : (
-          <Group title={texts.list} hint={texts.listHint}>
-            <Rows>
-              {links.map((link) => (
-                <LinkRow
-                  key={link.id}
-                  link={link}
-                  title={link.name ?? ''}
-                  onChange={() => setChanged(link)}
-                />
-              ))}
-            </Rows>
-            {changed && <ChangeLinkDialog link={changed} onClose={() => setChanged(undefined)} />}
-          </Group>
-        )
-      }
-    </Answered>
+    <>
+      <Answered query={useQuery({ ...linksQuery, refetchInterval: 5_000 })}>
+        {(links) =>
+          links.length === 0 ? (
+            <Notice icon={<Globe size={30} />} title={texts.none}>
+              {texts.noneHint}
+            </Notice>
+          ) : (
+            <Group title={texts.list} hint={texts.listHint}>
+              <Rows>
+                {links.map((link) => (
+                  <LinkRow
+                    key={link.id}
+                    link={link}
+                    title={link.name ?? ''}
+                    onChange={() => setChanged(link)}
+                  />
+                ))}
+              </Rows>
+            </Group>
+          )
+        }
+      </Answered>
+      {changed && <ChangeLinkDialog link={changed} onClose={() => setChanged(undefined)} />}
+    </>
   )
 }
