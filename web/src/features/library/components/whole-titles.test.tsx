@@ -1,10 +1,12 @@
-import { screen, waitFor } from '@testing-library/react'
+import { act, screen, waitFor } from '@testing-library/react'
+import { http } from 'msw'
 import { expect, test, vi } from 'vitest'
 import type { MediaFile } from '@/lib/media-file'
 import { aFile, aWork } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
 import { renderApp } from '@/testing/render-app'
 import { answer, server } from '@/testing/server'
+import { workQuery } from '../api/works'
 
 type Place = NonNullable<MediaFile['work']>
 
@@ -59,3 +61,21 @@ test.each(['/favourites?view=list', '/favourites?size=medium', '/recent'])(
     await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids: [1] }]]))
   },
 )
+
+test('Ctrl Z takes back a Delete that still waits for the versions', async () => {
+  const files = episodes.slice(2)
+  const sent = serve(files)
+  let release: () => void = vi.fn()
+  const released = new Promise<void>((resolve) => (release = resolve))
+  server.use(http.get('*/api/works/1', () => released))
+  const { user, client } = renderApp('/favourites')
+  await chooseAction(user, 'Film 3.mp4', 'Delete')
+  await user.keyboard('{Control>}z{/Control}')
+  await act(async () => {
+    release()
+    await client.query(workQuery(1))
+  })
+  await user.tab()
+  expect(client.getMutationCache().getAll()).toEqual([])
+  expect(sent).not.toHaveBeenCalled()
+})

@@ -126,15 +126,17 @@ export class Tools implements Actions {
     const asked = { undo: false }
     if (undo) this.unanswered = asked
     applyChange(this.client, change)
-      .finally(() => {
-        if (this.unanswered === asked) this.unanswered = undefined
-      })
+      .finally(() => this.answered(asked))
       .then((changed) => {
         const action = undo && this.undoBy(undo(changed))
         if (asked.undo) action?.run()
         else if (done !== undefined)
           toast({ text: typeof done === 'string' ? done : done(changed), action })
       }, toastError)
+  }
+
+  private answered(asked: { undo: boolean }): void {
+    if (this.unanswered === asked) this.unanswered = undefined
   }
 
   /** If the server does not answer, the message about that offers Undo again. */
@@ -252,8 +254,16 @@ export class Tools implements Actions {
   /** Calls `run` with what the cards stand for, and with the works among that; at once if nothing must be read. */
   private withWorks(cards: Target, run: (works: WorkDetails[], target: Target) => unknown): void {
     const read = readWorks(this.client, cards)
-    if (read) read.then(({ works, target }) => run(works, target)).catch(toastError)
-    else run([], cards)
+    if (read === undefined) run([], cards)
+    else {
+      // Undo now means this command, and not the change before it.
+      const asked = { undo: false }
+      this.unanswered = asked
+      read
+        .finally(() => this.answered(asked))
+        .then(({ works, target }) => asked.undo || run(works, target))
+        .catch(toastError)
+    }
   }
 
   withWork(id: number, run: (work: WorkDetails) => void): void {
