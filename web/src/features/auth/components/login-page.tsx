@@ -6,6 +6,7 @@ import { Button } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { WithCode } from '@/components/ui/with-code'
 import { isInstalled, isPhone } from '@/lib/device'
+import { ignoreRestOfDoubleClick } from '@/lib/double-click'
 import { asSentence } from '@/lib/language/sentences'
 import { useTvLayout } from '@/lib/preferences'
 import { authTexts } from '@/lib/texts/auth'
@@ -59,7 +60,12 @@ export function LoginPage({ next }: { next?: string }) {
             </button>
           ) : (
             <div className={styles.others}>
-              <Button ref={otherWay} data-first-focus onClick={() => setTyping(true)}>
+              <Button
+                ref={otherWay}
+                data-first-focus
+                onClickCapture={ignoreRestOfDoubleClick}
+                onClick={() => setTyping(true)}
+              >
                 {texts.typeInstead}
               </Button>
               {/* The bot's link opens in the browser, whose login an app on an iPhone does not share. */}

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { fireEvent, screen } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { aBot, aCode, aFolder, aList, anAuth, aUser, tokens } from '@/testing/fixtures'
 import { renderApp } from '@/testing/render-app'
@@ -100,6 +100,13 @@ test('ended: a new code by itself', async () => {
   renderApp('/login')
   expect(await screen.findByText('11')).toBeInTheDocument()
   server.events.removeAllListeners('request:start')
+})
+
+test('a double click opens the keypad, and does not close it again', async () => {
+  const { user } = renderApp('/login')
+  await user.click(await screen.findByRole('button', { name: 'Type a code from the bot' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Show the QR code' }), { detail: 2 })
+  expect(screen.getByRole('heading', { name: 'Type a code from the bot' })).toBeVisible()
 })
 
 test('no server: says so', async () => {
