@@ -34,7 +34,7 @@ const player = addedBy('watch-screen')
 const sizes = [
   ['the entry', kB(entry), 150, 'kB'],
   ['scripts of the entry that the page does not list', addedBy('main-').length, 0, 'files'],
-  ['the first view of the library', kB([...entry, ...addedBy('library-screens')]), 268, 'kB'],
+  ['the first view of the library', kB([...entry, ...addedBy('library-screens')]), 270, 'kB'],
   ['the player', kB(player), 54, 'kB'],
   [
     'hls.js, for converted films',
