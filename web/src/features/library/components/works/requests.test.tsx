@@ -62,6 +62,7 @@ test.each(['first', 'second'])('during a %s viewing, Home reads only its rows', 
     ),
     answer('GET /api/works/{id}', () => aWork(1, { play: playing, files: [playing] })),
   )
+  const sinceStart = record()
   const { client } = renderApp('/')
   await link('Salt') // the title of the film, and not the name of its file
   await screen.findByText('1 h 30 min left')
@@ -75,6 +76,7 @@ test.each(['first', 'second'])('during a %s viewing, Home reads only its rows', 
   await waitFor(() => expect(client.isFetching()).toBe(0))
   report(1_200)
   await screen.findByText('1 h 20 min left')
+  await waitFor(() => expect(sinceStart).toContain('/api/files/11/prepare')) // once, after a rest
   await waitFor(() => expect(client.isFetching()).toBe(0))
 
   const asked = record()
