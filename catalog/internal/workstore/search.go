@@ -73,21 +73,7 @@ func (s workSieve) sift(list *sortedWorks) (left []*indexedWork) {
 			left = append(left, list.works[i])
 		}
 	}
-	preload(left)
 	return left
-}
-
-// preload brings into the processor's cache what a search reads of each work. In this short loop, the processor waits for many
-// works at once, and in the checks for one at a time. The result only keeps the compiler from removing the loop.
-//
-//go:noinline
-func preload(list []*indexedWork) (sum int64) {
-	for _, w := range list {
-		if w.text != "" && len(w.files) > 0 {
-			sum += int64(w.text[0]) + int64(w.files[0].Folder) + w.lengths[0].largest
-		}
-	}
-	return sum
 }
 
 // searchMatcher returns a function that reports whether a work has all words of a search in its titles and artist, or
