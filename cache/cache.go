@@ -24,7 +24,7 @@ const DefaultMemory = 256 << 20
 // pinnedShare is how many percent of the memory cache are reserved for pinned chunks.
 const pinnedShare = 10
 
-// shrunkMemory is what the normal chunks keep after Shrink, in bytes: enough for those that a few players are reading.
+// After Shrink, the cache keeps shrunkMemory bytes of chunks that are not pinned. That is enough for a few players.
 const shrunkMemory = 8 << 20
 
 // Options configure a Cache. The zero value works.

@@ -20,7 +20,7 @@ type Memory struct {
 	Shrink func() (restore func())
 }
 
-// perPhotoPixel is what vips needs for a photo that it decodes whole: about 330 MB for 48 megapixels.
+// vips needs perPhotoPixel bytes for each pixel of a photo that it decodes whole: about 330 MB for 48 megapixels.
 const perPhotoPixel = 6
 
 // wholeMachine is the sum of the loads that a node can bear; see job.load.

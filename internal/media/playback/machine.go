@@ -10,7 +10,7 @@ type Machine struct {
 	Memory         int64   // the most bytes that one process can get; 0 = no limit
 }
 
-// ProcessMemory is what each ffmpeg or vips needs besides its pictures, in bytes.
+// ProcessMemory is the number of bytes that each ffmpeg or vips needs besides its pictures.
 const ProcessMemory = 40 << 20
 
 // pixels returns those of a track, and those of its picture after converting.
