@@ -45,7 +45,7 @@ export function StepNote({ step }: { step: Step }) {
 /** In seconds. At the highest speed, a film gets less far while a brief note is shown. */
 const NEAR_START = 30
 
-/** Says that the film goes on where it was left, until it is somewhere else. */
+/** Says that the film has resumed. The note goes when the position is far from that second. */
 export function ResumeNote({ from, onRestart }: { from: number; onRestart: () => void }) {
   const [shown, setShown] = useBriefly()
   const { time } = useStore(player.state)
