@@ -1,6 +1,7 @@
 package library
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 
@@ -121,7 +122,7 @@ func (e *Editor) watched(site string, file int32, u teleplay.ProgressUpdate) {
 	if u.IsLate(e.library.o.Now()) { // nobody plays there now, so nothing is fetched ahead
 		return
 	}
-	e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.viewer.User.ID, File: file}, u)
+	e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.viewer.User.ID, File: cmp.Or(u.Source, file)}, u)
 }
 
 // The following methods are those of Catalog, for this viewer.

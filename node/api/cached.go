@@ -56,6 +56,21 @@ type byteRangeJSON struct {
 	End   int64 `json:"end"` // the first byte after the range
 }
 
+type keyframesJSON struct {
+	Times   []float64 `json:"times"`
+	Offsets []int64   `json:"offsets"`
+}
+
+// getKeyframes handles GET /api/files/{id}/keyframes.
+func (cacheRoutes) getKeyframes(ctx context.Context, q *request, id int32) error {
+	landings, err := q.library().Landings(ctx, q.viewer, q.site(), id)
+	out := keyframesJSON{[]float64{}, []int64{}}
+	for _, k := range landings {
+		out.Times, out.Offsets = append(out.Times, k.Time), append(out.Offsets, k.Offset)
+	}
+	return q.respond(200, out, err)
+}
+
 // getConnection handles GET /api/connection.
 func (rt cacheRoutes) getConnection(_ context.Context, q *request) error {
 	return q.respond(200, connectionJSON{rt.connection(q.site()).Telegram}, nil)

@@ -65,6 +65,7 @@ type stepJSON struct {
 	Version    *playback.Version `json:"version"`
 	Flawed     bool              `json:"flawed"`
 	Silent     bool              `json:"silent,omitempty"`
+	Bitrate    int64             `json:"bitrate,omitempty"`
 }
 
 const (
@@ -145,7 +146,8 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		out.Qualities = append(out.Qualities, qualityJSON(quality))
 	}
 	for _, s := range p.Steps {
-		out.Steps = append(out.Steps, stepJSON{s.Kind, s.Reason.String(), s.Reason, s.Version, s.Flawed, s.Silent})
+		bitrate := cmp.Or(s.Version, &playback.Version{}).Bitrate()
+		out.Steps = append(out.Steps, stepJSON{s.Kind, s.Reason.String(), s.Reason, s.Version, s.Flawed, s.Silent, bitrate})
 	}
 	return out
 }

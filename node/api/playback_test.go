@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
@@ -35,6 +36,7 @@ func TestPlaybackPlan(t *testing.T) {
 		`"done" "mkv" "h264" 1920 "Japanese" 1 null 720 null`)
 	srv.WantFields(token, path, choice, `0 3 "sound" "copy-stereo0"`)
 	srv.WantFields(token, path+"&quality=480&subtitle=-1", choice, `0 2 "picture" "480-stereo0"`)
+	srv.WantFields(token, path+"&quality=480", "steps.0.bitrate", "1500000")
 	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: "/api/languages", Token: token, Body: `{"audio":["ja"],"subtitles":[],"subtitle_mode":"forced"}`})
 	srv.WantFields(token, path+"&audio=7&subtitle=7", choice, `1 5 "direct" null`)
 	srv.WantFields(token, path+"&audio=0", choice, `0 3 "sound" "copy-stereo0"`)
@@ -55,6 +57,33 @@ func TestPlaybackPlan(t *testing.T) {
 	wantTexts(followerWith(srv, forwardDirectly), apitest.GetWith(token, "%s&audio=0", path), "reason")
 	plain.WantFields(token, path+"&audio=0", "steps.# steps.0.kind steps.0.flawed qualities.# advice",
 		`2 "direct" true 0 "Install ffmpeg on a node and restart that node. TelePlay then converts this film while it plays."`)
+}
+
+func TestKeyframesOfAFilmThatIsNotAtHome(t *testing.T) {
+	srv := newTestServer(t, func(o *apitest.Options) {
+		o.Options.Cached = func(_ string, f teleplay.File) []teleplay.Range {
+			if f.Name == "Home.mkv" {
+				return []teleplay.Range{{Length: f.Size}}
+			}
+			return nil
+		}
+	})
+	token := srv.Login(srv.Ada).AccessToken
+	path := func(name string, film []byte) string {
+		return fmt.Sprintf("/api/files/%d/keyframes", uploadFile(srv, token, name, film))
+	}
+	film := func(keyframeEvery int) []byte {
+		clip := clips.Clip{File: "film.mkv", Size: "16x16", Rate: "1", Seconds: 13, Args: fmt.Sprint("-map 0 -c:v libx264 -preset ultrafast -g ", keyframeEvery)}
+		b, err := os.ReadFile(clip.Make(t))
+		check.OK(t, err)
+		return b
+	}
+	usual := path("Film.mkv", film(4))
+	srv.WantFields(token, usual, "times.# times.0 times.2 offsets.#", "3 4.1 12.1 3")
+	srv.WantFields(token, path("Camera.mkv", film(1)), "times.# times.0 times.1", "6 2.1 4.1")
+	srv.WantFields(token, path("Home.mkv", film(3)), "times.# offsets.#", "0 0")
+	srv.WantFields(token, path("Damaged.mkv", film(4)[:100]), "times.# offsets.#", "0 0")
+	srv.WantError(404, "not_found", apitest.GetWith(srv.Login(srv.Bob).AccessToken, "%s", usual))
 }
 
 func TestPageOfAPublicLinkPlaysAConvertedFilm(t *testing.T) {

@@ -98,6 +98,7 @@ func (a *API) routes() []route {
 		r("PATCH", p("/api/files/{id}/tracks"), authUser, access.Watch, Writes, withID(languages.chooseTracks)),
 		r("GET", p("/api/files/{id}/playback-plan"), authUser, access.Watch, Reads, withID(converted.getPlan)),
 		r("GET", p("/api/files/{id}/cached"), authUser, access.Watch, Reads, withID(cached.getCached)),
+		r("GET", p("/api/files/{id}/keyframes"), authUser, access.Watch, Reads, withID(cached.getKeyframes)),
 		r("GET", p("/api/files/{id}/subtitles"), authUser, access.Watch, Reads, withID(tracks.listSubtitles)),
 		r("GET", p("/api/files/{id}/subtitles/{track}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, tracks.serveWindow).takesTickets(),
 		r("GET", p("/api/subtitles/{id}"), authUser, access.Watch, Reads, withID(tracks.serveSubtitle)),

@@ -1419,6 +1419,8 @@ export interface Schemas {
     flawed: boolean
     /** true: this flawed step has no sound, because the server cannot decode it. */
     silent?: boolean
+    /** The limit of the converted picture in bits a second. It is missing if the picture is copied. */
+    bitrate?: number
   }
   VideoTrack: {
     codec: string
@@ -2381,6 +2383,12 @@ export interface Schemas {
     /** Bytes a second that the site's downloads from Telegram reach; 0 = unknown. */
     rate: number
   }
+  Keyframes: {
+    /** Seconds to seek to, in ascending order and at least 2 s apart. Each is 0.1 s after a keyframe. The film's beginning is left out. */
+    times: Array<number>
+    /** For each time, the byte of the file at which its keyframe lies. */
+    offsets: Array<number>
+  }
   SaveProgress: {
     /** In seconds. */
     position: number
@@ -2389,6 +2397,8 @@ export interface Schemas {
     completed?: boolean | null
     /** True: nothing is saved. The report only says that the player is open at this position, so that the site continues to fetch ahead. */
     keepalive?: boolean
+    /** The smaller version that plays in this file's place because a line is slow. The site fetches ahead in that one, and it does not count as the viewer's choice. */
+    source_id?: number
     /** Who has watched: the ID of the user, and for a profile a slash and its ID. If the login now has another viewer, the answer is 403. */
     viewer?: string
     /** Time of the position on the client. The server ignores a position that is older than the last saved one. */
@@ -2801,6 +2811,13 @@ export interface Operations {
     query: undefined
     body: undefined
     answer: Schemas['Cached']
+  }
+  /** Get the places of a film to which a seek needs few bytes from Telegram. */
+  'GET /api/files/{id}/keyframes': {
+    path: { id: number }
+    query: undefined
+    body: undefined
+    answer: Schemas['Keyframes']
   }
   /** List the subtitle files (srt, vtt, ass, ssa, sub with text) beside a film, sorted by label. */
   'GET /api/files/{id}/subtitles': {
