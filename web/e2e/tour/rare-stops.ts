@@ -44,6 +44,7 @@ async function slowDevice(tour: Tour, at: RareLibrary) {
     await route.fulfill({ json: { ...plan, qualities } })
   })
   await tour.visit('slow device', `${at.episode}?t=60`)
+  await tour.press('Quality', 'Original')
   await stall(page)
   await tour.stop('note', 'Lower the quality')
   await tour.open('Quality')

@@ -46,15 +46,20 @@ export async function probe(
  * answers from its cache only if it has got the whole picture.
  */
 export async function probeAll(path: string): Promise<void> {
-  const body = (await renewing(() => ask(path, {}, {}))).body?.getReader()
+  const response = await renewing(() => ask(path, {}, {}))
   let got = 0
   try {
-    for (let piece = await body?.read(); piece?.value; piece = await body?.read())
-      got += piece.value.length
+    await readPieces(response, ({ length }) => (got += length))
   } catch {
     await probe(path, undefined, got)
     throw unreachable()
   }
+}
+
+/** Passes on each piece of an answer as it arrives. */
+export async function readPieces(response: Response, take: (piece: Uint8Array) => unknown) {
+  const body = response.body?.getReader()
+  for (let piece = await body?.read(); piece?.value; piece = await body?.read()) take(piece.value)
 }
 
 /** Asks for what is no JSON, as `call` does: a picture, or the news. */

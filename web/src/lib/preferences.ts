@@ -53,6 +53,10 @@ export type Preferences = {
     bookSpeed?: number
     /** The player's volume, above 0 and at most 1. */
     volume?: number
+    /** The height of the chosen quality; missing = Automatic. */
+    quality?: number | 'original'
+    /** The bits a second from a node that were too few for a film, and the time of that in ms. */
+    slowLine?: { rate: number; node: string; at: number }
   }
 
 const KEY = 'teleplay-preferences'
@@ -85,6 +89,11 @@ export function parsePreferences(text: string | null, userAgent: string): Prefer
     askedForPin: typeof stored.askedForPin === 'number' ? stored.askedForPin : undefined,
     bookSpeed: typeof stored.bookSpeed === 'number' ? stored.bookSpeed : undefined,
     volume: isVolume(stored.volume) ? stored.volume : undefined,
+    quality:
+      typeof stored.quality === 'number'
+        ? stored.quality
+        : oneOf(['original'] as const, stored.quality),
+    slowLine: (stored.slowLine ?? undefined) as Preferences['slowLine'],
   }
 }
 

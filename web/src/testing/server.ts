@@ -61,6 +61,7 @@ export const server = setupServer(
   // Without a plan, the player tries the file.
   failing('GET /api/files/{id}/playback-plan', 500, 'internal'),
   answer('GET /api/files/{id}/cached', { size: 1_000, ranges: [], telegram: true, rate: 0 }),
+  answer('GET /api/files/{id}/keyframes', { times: [], offsets: [] }),
   answer('GET /api/connection', { telegram: true }),
   answer('GET /api/files/{id}/subtitles', []),
   answer('GET /api/files/{id}/next', null),

@@ -153,6 +153,7 @@ export const playerTexts = {
     busy: t('No node can convert the film now, so TelePlay tries another way.'),
   },
   quality: t('Quality'),
+  automatic: t('Automatic'),
   // Translators: the quality of the file itself.
   original: t('Original'),
   qualityOf: (height: number, bits: number) =>
@@ -182,6 +183,8 @@ export const slowTexts = {
     'This film is at home, but it reaches this device too slowly. A cable or better Wi-Fi may help.',
   ),
   converted: t('This film is converted too slowly, or reaches this device too slowly.'),
+  steppedDown: t('The connection is slow, so the film plays in a lower quality.'),
+  steppedUp: t('The connection is better, so the quality goes up.'),
   lower: t('Lower the quality'),
   smaller: t('Play a smaller version'),
   // Translators: {time} is like 2:30.

@@ -23,8 +23,8 @@ beforeEach(() => {
 })
 
 afterEach(() => {
-  Object.assign(remembered, { quality: undefined, faults: [] })
-  prefer({ tracks: [] })
+  remembered.faults = []
+  prefer({ tracks: [], quality: undefined })
 })
 
 /** Opens a film, and plays it at a second after its plan has come. */
@@ -242,12 +242,14 @@ test('a lower quality and the original continue at the same position', async () 
   }
   await choose('480p · 1.5 Mbit/s')
   await gets(media, '480-stereo0', 77)
+  expect(localStorage.getItem('teleplay-preferences')).toContain('"quality":480')
   await choose('Original')
   await gets(media, 'stream/1', 77)
   expect(sendBeacon).toHaveBeenCalledTimes(1)
 })
 
-test('a film that reaches the device too slowly offers the next lower quality', async () => {
+test('a chosen quality that reaches the device too slowly offers the next lower one', async () => {
+  prefer({ quality: 'original' })
   const whole = { size: 1_000, ranges: [{ start: 0, end: 1_000 }], telegram: true, rate: 0 }
   server.use(answer('GET /api/files/{id}/cached', whole))
   const qualities = [720, 480].map((height) => ({ height, bitrate: 1_000_000 }))

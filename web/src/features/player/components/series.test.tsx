@@ -315,7 +315,9 @@ test('an equal cut continues at the same second and stays paused; another cut st
   expect(await choose(/Extended/)).toEqual([12, 0, false])
 })
 
-test('a slow line offers the largest version that fits', async () => {
+test('a slow line offers the largest version that fits, if the original is chosen', async () => {
+  prefer({ quality: 'original' })
+  onTestFinished(() => prefer({ quality: undefined }))
   const versions = [
     aVersion(1, 1_000),
     ...[700, 400, 100].map((size) => aVersion(size, size, { smaller: true })),

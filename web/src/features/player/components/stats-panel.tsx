@@ -19,7 +19,8 @@ import styles from './panels.module.css'
 
 /** How the file is played, and how well. */
 export function StatsPanel({ loaded, onClose }: { loaded: Loaded; onClose: () => void }) {
-  const { file, media, engine, film } = loaded
+  const { media, engine, film } = loaded
+  const file = film?.source ?? loaded.file
   const { time, buffered, duration, trouble, verdict } = useStore(player.state)
   const { tracks, audioTracks, audio, plan, step = DIRECT, fault, quality } = useStore(player.film)
   // The first node of the list is the one that was asked.

@@ -14,6 +14,8 @@ export interface Step {
   flawed?: boolean
   /** That fault is that it has no sound. */
   silent?: boolean
+  /** The limit of a converted picture, in bits a second. */
+  bitrate?: number
 }
 
 export const DIRECT: Step = { kind: 'direct', version: null }

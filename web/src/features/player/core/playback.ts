@@ -74,6 +74,8 @@ export type PlaybackEvent =
   | { type: 'toggle' | 'again' | 'hold' }
   /** Another audio track or another step is chosen. */
   | { type: 'reload' }
+  /** Automatic takes another quality, so the stalls so far are dealt with. */
+  | { type: 'adapted' }
   | { type: 'seek'; to: number }
   // The element.
   | { type: 'reading'; reading: Partial<Reading> }
@@ -204,6 +206,8 @@ function change(state: Playback, event: PlaybackEvent): [Playback, ...Act[]] {
         opened: false,
         cachedStalls: [],
       })
+    case 'adapted':
+      return [{ ...state, stalled: false, cachedStalls: [] }]
 
     case 'reading':
       return [read(state, event.reading)]

@@ -76,7 +76,7 @@ export function cachedAhead(supply: Supply, { time, duration }: Course): number 
 }
 
 /** Returns the bytes a second that come from Telegram; 0 = unknown. */
-function lineRate({ rate, growth }: Supply): number {
+export function lineRate({ rate, growth }: Supply): number {
   return rate > 0 ? rate : (growth ?? 0)
 }
 

@@ -5,6 +5,7 @@ import { call } from '@/lib/http'
 import { isUnavailable, type MediaFile } from '@/lib/media-file'
 import { pause } from '@/lib/pause'
 import type { Plan } from '@/lib/plan'
+import { preferences } from '@/lib/preferences'
 import { Store } from '@/lib/store'
 import {
   type AudioTrack,
@@ -15,14 +16,16 @@ import {
   plannedAudio,
   readTracks,
 } from '@/lib/tracks'
+import { rememberedRate } from '../api/line-rate'
 import { persist } from '../api/persist'
 import { type PlaybackSettings, readPlaybackSettings } from '../api/playback-settings'
 import { Previews } from '../api/previews'
 import { isEpisode, isSameEpisode } from '../core/episodes'
+import { NO_KEYFRAMES } from '../core/keyframes'
 import type { Playback } from '../core/playback'
 import { newIntroAt, type Skip } from '../core/skips'
 import type { Version } from '../core/versions'
-import { Ladder, type LadderState, remembered } from './ladder'
+import { Ladder, type LadderState } from './ladder'
 import { Subtitles, type SubtitleState } from './subtitles'
 
 /** What is known about a film besides its bytes, and what is chosen. */
@@ -59,7 +62,9 @@ const skipsPause = (asked: number) => (asked < 30 ? 10_000 : 30_000)
 /** Reports whether it is worth loading a file before its plan is known. Waiting would delay direct play. */
 function mayPlayDirectly(file: MediaFile): boolean {
   const { audio, subtitle } = choiceFor(file)
-  if (audio || subtitle === null || remembered.quality) return false
+  const { quality } = preferences.get()
+  const lowered = quality === undefined ? rememberedRate() < Infinity : quality !== 'original'
+  if (audio || subtitle === null || lowered) return false
   const type = file.mime_type ?? ''
   return type.includes('matroska') ? plays('mkv') : /mp4|m4v|quicktime|webm/.test(type)
 }
@@ -68,9 +73,14 @@ function mayPlayDirectly(file: MediaFile): boolean {
 export class Film {
   /** Given: the film must wait for it, because the file is not expected to play as it is. */
   readonly ready?: Promise<unknown>
+  /** Resolves when its plan and its versions have been asked for. */
+  readonly known: Promise<unknown>
+  /** The file with the bytes, the tracks and the subtitles. It is another one if Automatic has taken a smaller version. */
+  readonly source: MediaFile
   readonly ladder: Ladder
   readonly previews: Previews
   readonly subtitles: Subtitles
+  keyframes = NO_KEYFRAMES
 
   private readonly ended = new AbortController()
   private prepared = false
@@ -83,16 +93,21 @@ export class Film {
     readonly store: Store<FilmState>,
     /** Given while a list plays: its files after this one. */
     rest?: MediaFile[],
+    /** Given when Automatic changes to another version. */
+    changeTo?: MediaFile,
   ) {
     const { signal } = this.ended
+    const source = (this.source = changeTo ?? file)
     store.set(NO_FILM)
-    this.previews = new Previews(file.id, signal)
-    this.ladder = new Ladder(file, signal, (state) => {
+    this.previews = new Previews(source.id, signal)
+    this.ladder = new Ladder(source, signal, (state) => {
       this.changeWithAudio(state)
       this.subtitles.follow(state.plan)
     })
-    this.subtitles = new Subtitles(file, media, this.ladder, signal, (state) => this.change(state))
-    const tracks = persist(() => readTracks(file, signal), signal).then(
+    this.subtitles = new Subtitles(source, media, this.ladder, signal, (state) =>
+      this.change(state),
+    )
+    const tracks = persist(() => readTracks(source, signal), signal).then(
       (tracks) => {
         this.changeWithAudio({ tracks, skips: tracks.skips })
         if (isEpisode(file)) this.awaitSkips(media).catch(() => undefined)
@@ -104,11 +119,12 @@ export class Film {
     )
     if (rest) this.change({ next: rest[0], listed: true })
     if (!rest || (rest[0] && isEpisode(file))) this.readNext(rest?.[0]).catch(() => undefined)
-    if (file.work) this.readVersions().catch(() => undefined)
+    this.known = Promise.allSettled([this.ladder.planned, file.work && this.readVersions()])
+    const adapted = changeTo ? undefined : this.adapt().catch(() => undefined)
     void readPlaybackSettings(signal).then((settings) => this.change({ settings }))
-    if (!mayPlayDirectly(file))
+    if (!mayPlayDirectly(source))
       this.ready = Promise.race([
-        Promise.all([chosen, this.subtitles.planned]),
+        Promise.all([chosen, this.subtitles.planned, rememberedRate() < Infinity && adapted]),
         pause(TRACKS_WITHIN, signal),
       ]).catch(() => undefined)
   }
@@ -124,9 +140,15 @@ export class Film {
   }
 
   chooseAudio(audio: AudioTrack): void {
-    chooseAudio(this.file, audio).catch(toastError)
+    chooseAudio(this.source, audio).catch(toastError)
     if (this.store.get().plan) void this.ladder.wish({ audio: audio.number })
     else this.change({ audio })
+  }
+
+  /** Without keyframes, all seeks are exact. */
+  async readKeyframes(): Promise<void> {
+    const input = { path: { id: this.source.id }, signal: this.ended.signal }
+    this.keyframes = await call('GET /api/files/{id}/keyframes', input).catch(() => NO_KEYFRAMES)
   }
 
   /** Lets the node fetch the start of the next episode, once. */
@@ -148,6 +170,11 @@ export class Film {
 
   leave(): void {
     this.ended.abort()
+  }
+
+  private async adapt(): Promise<void> {
+    await this.known
+    if (!this.ended.signal.aborted) await (await import('./automatic')).adapt(this)
   }
 
   /** A list decides which episode is next, but the server still knows its version and whether one is missing. */
@@ -177,15 +204,15 @@ export class Film {
       await pause(skipsPause(asked), signal)
       if (media.paused) continue
       asked++
-      const tracks = await readTracks(this.file, signal).catch(() => undefined)
+      const tracks = await readTracks(this.source, signal).catch(() => undefined)
       if (tracks) this.change({ skips: tracks.skips })
     }
   }
 
   /** Asks for the audio track that was chosen for the film's folder, if the plan has another one. */
   private async wishFolderAudio(plan: Plan): Promise<void> {
-    const track = chosenAudio(this.file, this.store.get().audioTracks, plan)
-    if (track === undefined || !choiceFor(this.file).audio) return
+    const track = chosenAudio(this.source, this.store.get().audioTracks, plan)
+    if (track === undefined || !choiceFor(this.source).audio) return
     if (track.number !== plan.chosen_audio) await this.ladder.wish({ audio: track.number })
   }
 
@@ -193,7 +220,7 @@ export class Film {
   private changeWithAudio(change: Partial<FilmState>): void {
     const { plan, tracks } = { ...this.store.get(), ...change }
     const audioTracks = audioTracksOf(tracks, plan)
-    const audio = plannedAudio(audioTracks, plan) ?? chosenAudio(this.file, audioTracks)
+    const audio = plannedAudio(audioTracks, plan) ?? chosenAudio(this.source, audioTracks)
     this.change({ ...change, audioTracks, audio })
   }
 

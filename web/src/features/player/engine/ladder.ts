@@ -1,6 +1,7 @@
 import { toastError } from '@/components/ui/toast'
 import type { MediaFile } from '@/lib/media-file'
 import { type Plan, readPlan, type Wish } from '@/lib/plan'
+import { prefer, type Preferences, preferences } from '@/lib/preferences'
 import { persist } from '../api/persist'
 import {
   type Cause,
@@ -17,21 +18,26 @@ export interface LadderState {
   plan?: Plan
   /** The step that plays; undefined = the server has not answered yet, and the file plays directly. */
   step?: Step
-  /** The chosen quality; undefined = the original. */
+  /** The quality that plays; undefined = the original. */
   quality?: number
   /** The latest failure that has led to another step. */
   fault?: Fault
 }
 
-/** The next films start with the same quality, and skip steps whose decoder is missing, until the page is closed. */
-export const remembered: { quality?: number; faults: Fault[] } = { faults: [] }
+/**
+ * Until the page is closed, films skip steps whose decoder is missing, and Automatic does not
+ * replace the version that the person has chosen last.
+ */
+export const remembered: { version?: number; faults: Fault[] } = { faults: [] }
+
+const heightOf = (quality: Preferences['quality']) => (quality === 'original' ? undefined : quality)
 
 /** Asks for the plan of a film, and chooses its step. */
 export class Ladder {
   /** The first plan; undefined = it could not be read. */
   readonly planned: Promise<Plan | undefined>
 
-  private wishes: Wish = { quality: remembered.quality }
+  private wishes: Wish = { quality: heightOf(preferences.get().quality) }
   private plan?: Plan
   private faults = [...remembered.faults]
   private forced?: Method
@@ -63,9 +69,14 @@ export class Ladder {
     }
   }
 
-  chooseQuality(quality: number | undefined): void {
-    remembered.quality = quality
-    void this.wish({ quality })
+  /** Takes the person's choice for all films on this device. */
+  chooseQuality(quality: Preferences['quality']): void {
+    prefer({ quality })
+    void this.wish({ quality: heightOf(quality) })
+  }
+
+  get isForced(): boolean {
+    return this.forced !== undefined
   }
 
   /** Takes the first step of a kind, also if it has failed, until the next wish. */

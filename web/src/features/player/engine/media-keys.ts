@@ -14,7 +14,7 @@ export function listenToMediaKeys(player: Player, { engine, film, file }: Loaded
     play: want(true),
     pause: want(false),
     stop: want(false),
-    seekto: ({ seekTime }) => player.seek(seekTime ?? 0),
+    seekto: ({ seekTime }) => player.seekNear(seekTime ?? 0),
     seekbackward: skip(-1),
     seekforward: skip(1),
     nexttrack: () => player.next(),

@@ -14,6 +14,7 @@ import { saveProgress } from '../api/save-progress'
 import { SupplyWatch } from '../api/supply'
 import { keepTicket } from '../api/ticket'
 import { ActivityReporter } from '../core/activity'
+import { resumePoint } from '../core/keyframes'
 import { causeOfChange, offsetOf } from '../core/ladder'
 import { type Act, DECODE, type Playback, type PlaybackEvent, step } from '../core/playback'
 import { Reporter } from '../core/reporter'
@@ -33,6 +34,8 @@ export interface Engine {
   readonly moves: number
   /** The node that converts the film, if it has said so. */
   readonly converter: string | undefined
+  /** What hls.js has got, if that feeds the element. */
+  readonly received: Converted['received'] | undefined
   readonly reporter: Reporter
   send: (event: PlaybackEvent) => void
   /** Ends it and empties the element, which would go on reading if it were only forgotten. */
@@ -41,6 +44,9 @@ export interface Engine {
 
 /** In ms: the time for a byte from a server that has not even said what it has of the file. */
 const SILENT_WITHIN = 12_000
+
+/** In ms: a film resumes at its exact place if the node does not name the keyframes within this time. */
+const KEYFRAMES_WITHIN = 300
 
 /** A converted version, or else the file with one of its audio tracks first. */
 interface Source {
@@ -51,7 +57,11 @@ interface Source {
 interface Options {
   /** Given: in a tab behind others, it starts when somebody sees it, and then calls this. */
   whenSeen?: () => void
-  film?: Pick<Film, 'ready' | 'store' | 'ladder' | 'subtitles' | 'audioNumber'>
+  film?: Film
+  /** Given: the film starts at its saved place, and may begin a little earlier. */
+  resumes?: boolean
+  /** Given: the file plays in the place of that one, whose progress it is. */
+  standsFor?: number
 }
 
 /**
@@ -63,7 +73,7 @@ export function playNative(
   file: Pick<MediaFile, 'id' | 'stream_url' | 'file_size' | 'mime_type'> & { completed?: boolean },
   start: Playback,
   show: (state: Playback) => void,
-  { whenSeen, film }: Options,
+  { whenSeen, film, resumes, standsFor }: Options,
 ): Engine {
   const left = new AbortController()
   const { signal } = left
@@ -92,7 +102,11 @@ export function playNative(
   }
 
   const viewer = shownViewer.get()
-  const reporter = new Reporter((place) => saveProgress(file.id, place, viewer), serverNow)
+  const reporter = new Reporter(
+    (place) =>
+      saveProgress(standsFor ?? file.id, { ...place, source_id: standsFor && file.id }, viewer),
+    serverNow,
+  )
   const activity = new ActivityReporter(film !== undefined, async (now) => {
     const event = await reportActivity(file.id, converted.ticket, now)
     if (event && !signal.aborted) send(event)
@@ -321,6 +335,14 @@ export function playNative(
       converted.ticket = next
       if (film) film.subtitles.ticket = next
     })
+    const keyframes = film?.readKeyframes()
+    if (film && resumes) {
+      const answers = Promise.all([keyframes, supplyWatch.read()])
+      await Promise.race([answers, pause(KEYFRAMES_WITHIN, signal)]).catch(() => undefined)
+      const time = resumePoint(film.keyframes, state)
+      if (state.time === start.time && time < state.time)
+        show((state = { ...state, time, from: time }))
+    }
     // With AirPlay the television requests the film, and it has no cookies. Songs go to it from this device.
     if (hasAirPlay() && film) await kept
     if (film?.ready) await film.ready
@@ -354,6 +376,9 @@ export function playNative(
     },
     get converter() {
       return loaded?.version ? converted.converter : undefined
+    },
+    get received() {
+      return library && converted.received
     },
     reporter,
     send,

@@ -9,6 +9,7 @@ import type { AudioTrack } from '@/lib/tracks'
 import { readPlaybackSettings } from '../api/playback-settings'
 import { playsIntoChapter } from '../core/chapters'
 import { isLaterPart, isSameEpisode } from '../core/episodes'
+import { landing } from '../core/keyframes'
 import { type Playback, startOf } from '../core/playback'
 import {
   following,
@@ -24,13 +25,13 @@ import { isClosing } from '../core/skips'
 import { SleepTimer } from '../core/sleep-timer'
 import { countEpisode } from './attention'
 import { AudioChapters, fitSpeed, isResumable, isSameBook } from './audio'
-import { hasAirPlay, makeElement, unlockElements } from './elements'
-import { Film, NO_FILM } from './film'
+import { hasAirPlay, unlockElements } from './elements'
+import { type Film, NO_FILM } from './film'
 import { hasRoom, KeptQueue } from './kept-queue'
-import { startAfter, unload } from './loaded'
+import { load, startAfter, unload } from './loaded'
 import { listenToMediaKeys } from './media-keys'
 import { showFile, showState } from './media-session'
-import { type Engine, playNative } from './native'
+import type { Engine } from './native'
 import { followNewerPlace } from './newer-place'
 
 /** A file in its element. */
@@ -185,8 +186,14 @@ export class Player {
     this.current.get()?.engine.send({ type: 'seek', to: Math.max(0, Math.min(to, duration || to)) })
   }
 
+  /** Seeks to a place that need not be exact. */
+  seekNear(to: number): void {
+    const film = this.current.get()?.film
+    this.seek(film ? landing(film.keyframes, this.state.get(), to) : to)
+  }
+
   skip(seconds: number): void {
-    this.seek(this.state.get().time + seconds)
+    this.seekNear(this.state.get().time + seconds)
   }
 
   chooseAudio(track: AudioTrack): void {
@@ -249,7 +256,9 @@ export class Player {
     unload(before, kept)
     this.film.set(NO_FILM)
     const state = { ...startOf(file.duration, start), playing: begin !== 'paused' }
-    const loaded = isLoaded ? ahead : this.load(file, state, kept, begin === 'when-seen')
+    const loaded = isLoaded
+      ? ahead
+      : load(this, file, state, { kept, whenSeen: begin === 'when-seen' })
     fitSpeed(loaded.media, file, before?.file)
     this.chapters.follow(file)
     if (loaded.film) this.sleep.set()
@@ -265,26 +274,8 @@ export class Player {
     if (begin === 'now' && (loaded.film || resumes)) void followNewerPlace(this, loaded)
   }
 
-  private load(
-    file: MediaFile,
-    start: Playback,
-    kept?: HTMLMediaElement,
-    whenSeen = false,
-  ): Loaded {
-    const video = file.file_type === 'video'
-    const media = kept ?? makeElement(video ? 'video' : 'audio')
-    media.setAttribute('aria-label', file.file_name)
-    const film = video ? new Film(file, media, this.film, this.queue.get().rest) : undefined
-    const onState = (state: Playback) => {
-      if (this.current.get()?.engine === engine) this.onState(state, file, film)
-    }
-    const onSeen = () => void followNewerPlace(this, this.current.get())
-    const options = { whenSeen: whenSeen ? onSeen : undefined, film }
-    const engine = playNative(media, file, { ...start, volume: media.volume }, onState, options)
-    return { file, media, engine, film, start: start.time }
-  }
-
-  private onState(state: Playback, file: MediaFile, film: Film | undefined): void {
+  /** Takes each new state of the present file's engine. */
+  onState(state: Playback, file: MediaFile, film: Film | undefined): void {
     const before = this.state.get()
     this.state.set(state)
     showState(state)
@@ -385,7 +376,7 @@ export class Player {
     if (file === undefined || this.ahead?.file.id === file.id || hasAirPlay()) return
     unload(this.ahead)
     const start = startOf(file.duration, this.placeIn(file, true))
-    this.ahead = this.load(file, { ...start, playing: false })
+    this.ahead = load(this, file, { ...start, playing: false })
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Version } from '../core/versions'
+import { remembered } from './ladder'
 import { openFile } from './opening'
 import { player } from './player'
 
@@ -7,6 +8,7 @@ export function playVersion({ file, same_cut }: Version): void {
   const { time, playing, holding, ended, trouble } = player.state.get()
   const { rest } = player.queue.get()
   const start_at = same_cut && !ended ? time : file.start_at
+  remembered.version = file.id
   if (rest) player.playList([{ ...file, start_at }, ...rest], 0)
   else {
     openFile(file, start_at)

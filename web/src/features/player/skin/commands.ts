@@ -29,10 +29,10 @@ export function run(command: Command): void {
       return
     case 'frame':
       if (playing) player.toggle()
-      player.skip(command.by * FRAME)
+      player.seek(player.state.get().time + command.by * FRAME)
       return
     case 'jump':
-      if (duration > 0) player.seek(duration * command.to)
+      if (duration > 0) player.seekNear(duration * command.to)
       return
     case 'mute':
       media.muted = !media.muted

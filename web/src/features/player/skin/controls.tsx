@@ -77,7 +77,7 @@ export function Controls({
           aim={aim}
           previews={converts(plan) ? film?.previews : undefined}
           chapters={tracks?.chapters ?? chapters}
-          onSeek={(to) => player.seek(to)}
+          onSeek={(to) => player.seekNear(to)}
         />
       </div>
       <div className={styles.lower} data-audio={!film}>

@@ -15,6 +15,7 @@ import { toast, toastError } from '@/components/ui/toast'
 import { chapterAt } from '@/lib/chapters'
 import { download, saveFrom } from '@/lib/download'
 import { formatTime } from '@/lib/format'
+import { preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { externalTexts, keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
 import type { Command } from '../core/keymap'
@@ -37,6 +38,7 @@ export function FilmMenus({
   )
   const playing = useStore(player.current)?.file.id
   const { time } = useStore(player.state)
+  const isAutomatic = useStore(preferences).quality === undefined
   const chapters = tracks?.chapters ?? []
   const chapter = chapterAt(chapters, time)
   return (
@@ -85,13 +87,20 @@ export function FilmMenus({
           <Layers size={21} />
         </Menu>
       )}
-      {plan && plan.qualities.length > 0 && (
+      {plan && (plan.qualities.length > 0 || versions.some((one) => one.smaller)) && (
         <Menu
           label={playerTexts.quality}
-          items={[undefined, ...plan.qualities].map((one) => ({
-            label: one ? playerTexts.qualityOf(one.height, one.bitrate) : playerTexts.original,
-            checked: one?.height === quality,
-            onSelect: () => film.ladder.chooseQuality(one?.height),
+          items={[
+            { label: playerTexts.automatic, height: undefined },
+            { label: playerTexts.original, height: 'original' as const },
+            ...plan.qualities.map(({ height, bitrate }) => ({
+              label: playerTexts.qualityOf(height, bitrate),
+              height,
+            })),
+          ].map(({ label, height }) => ({
+            label,
+            checked: height === (isAutomatic ? undefined : (quality ?? 'original')),
+            onSelect: () => film.ladder.chooseQuality(height),
           }))}
         >
           <SlidersHorizontal size={21} />

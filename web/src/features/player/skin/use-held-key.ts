@@ -9,7 +9,7 @@ const RELEASED_AFTER = 1_000
 export function useHeldKey(): [aim: number | undefined, repeat: (direction: number) => void] {
   const [held, setHeld] = useState<HeldKey>()
   const release = useEffectEvent(() => {
-    if (held) player.seek(held.aim)
+    if (held) player.seekNear(held.aim)
     setHeld(undefined)
   })
   useEffect(() => {

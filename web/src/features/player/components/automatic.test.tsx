@@ -1,0 +1,239 @@
+import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import type { Schemas } from '@/lib/api.gen'
+import { prefer, preferences } from '@/lib/preferences'
+import { aFile, aPlan } from '@/testing/fixtures'
+import { open, saved } from '@/testing/player'
+import { answer, hanging, server } from '@/testing/server'
+import '../engine/automatic'
+import { remembered } from '../engine/ladder'
+import { player } from '../engine/player'
+
+const DOWN = 'The connection is slow, so the film plays in a lower quality.'
+const UP = 'The connection is better, so the quality goes up.'
+
+const work = {
+  id: 9,
+  kind: 'film',
+  title: 'Harbour',
+  year: null,
+  backdrop_url: null,
+  role: 'version',
+  season: null,
+  episode: null,
+  part: null,
+  label: '',
+} as const
+
+/** A film of ten minutes with so many Mbit/s. */
+const aFilm = (id: number, mbit: number) =>
+  aFile(id, { work, duration: 600, file_size: mbit * 75e6, thumbnail_url: '/api/thumbnail/1' })
+const FILM = aFilm(1, 3)
+const WHOLE = { size: FILM.file_size, ranges: [{ start: 0, end: FILM.file_size }] }
+
+const withSmaller = (...files: Schemas['File'][]) =>
+  answer('GET /api/files/{id}/versions', {
+    versions: [FILM, ...files].map((file) => ({
+      file,
+      name: null,
+      resolution: `${file.id}p`,
+      languages: [],
+      same_cut: true,
+      smaller: file !== FILM,
+    })),
+  })
+const withCache = (cached: Partial<Schemas['Cached']>) =>
+  answer('GET /api/files/{id}/cached', { ...WHOLE, telegram: true, rate: 0, ...cached })
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
+  vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockImplementation((type) =>
+    type.includes('mpegurl') ? 'maybe' : '',
+  )
+  const qualities = [
+    { height: 480, bitrate: 1_500_000 },
+    { height: 360, bitrate: 700_000 },
+  ]
+  server.use(
+    withCache({}),
+    answer('GET /api/files/{id}/playback-plan', ({ query }) => {
+      const quality = query.get('quality')
+      return aPlan([quality ? `picture ${quality}-stereo0` : 'direct'], { qualities })
+    }),
+  )
+})
+
+afterEach(() => {
+  vi.useRealTimers()
+  prefer({ quality: undefined, slowLine: undefined })
+  remembered.version = undefined
+})
+
+async function watch(file = FILM, search = '') {
+  const film = await open(file, search)
+  const { media } = film
+  await waitFor(() => expect(media).toHaveAttribute('data-step'))
+  await waitFor(() => expect(player.state.get().supply).toBeDefined())
+  await act(() => player.current.get()?.film?.known)
+  await vi.dynamicImportSettled()
+  const put = (values: object) => {
+    for (const [name, value] of Object.entries(values))
+      Object.defineProperty(media, name, { value, configurable: true })
+  }
+  put({ videoWidth: 1280, webkitAudioDecodedByteCount: 1, networkState: media.NETWORK_LOADING })
+  const begins = () => {
+    const { time } = player.state.get()
+    film.opens()
+    film.play()
+    film.at(time)
+    put({ readyState: 3 })
+  }
+  begins()
+  /** Plays some seconds. In each of them, `gain` seconds of the film arrive. */
+  const runs = async (seconds: number, gain: number) => {
+    for (let n = 0; n < seconds; n++) {
+      const time = media.currentTime + gain
+      put({ buffered: { length: 1, start: () => 0, end: () => time + 1 } })
+      film.at(time)
+      await act(() => vi.advanceTimersByTimeAsync(1_000))
+    }
+  }
+  return { ...film, put, begins, runs }
+}
+
+const gets = (media: HTMLElement, part: string) =>
+  waitFor(() => expect(media.getAttribute('src')).toContain(part))
+
+test('a slow line gets a quality that fits after some seconds, and the next film starts in it', async () => {
+  const { media, runs } = await watch()
+  await runs(5, 2 / 3)
+  expect(screen.queryByText(DOWN)).toBeNull()
+  await runs(1, 2 / 3)
+  await gets(media, '/480-stereo0/')
+  expect(screen.getByText(DOWN)).toBeInTheDocument()
+
+  cleanup()
+  const next = await open(aFilm(5, 3))
+  expect(next.media.getAttribute('src') ?? '').not.toContain('/api/stream')
+  await gets(next.media, '/5/converted/480-stereo0/')
+})
+
+test.each([
+  ['was measured seven hours ago', { at: Date.now() - 7 * 3_600_000, node: '' }],
+  ['leads to another node', { at: Date.now(), node: 'https://cabin.example' }],
+])('a line that %s is forgotten', async (_, when) => {
+  prefer({ slowLine: { rate: 1e6, ...when } })
+  expect((await open(FILM)).media).toHaveAttribute('src', '/api/stream/1')
+})
+
+test.each([
+  ['a fast line', 1, {}, undefined],
+  ['an outage', 0, {}, undefined],
+  ['a slow line to Telegram', 0.5, { ranges: [], rate: 190_000 }, undefined],
+  ["the person's choice of the original", 0.5, {}, 'original' as const],
+])('%s converts nothing', async (_, gain, cached, quality) => {
+  prefer({ quality })
+  server.use(withCache(cached))
+  const { media, runs } = await watch()
+  await runs(7, gain)
+  expect(screen.queryByText(DOWN)).toBeNull()
+  expect(media).toHaveAttribute('data-step', 'direct')
+  expect(preferences.get().slowLine).toBeUndefined()
+})
+
+test.each([
+  ["the viewer's line", {}],
+  ['the line to Telegram', { ranges: [], rate: 250_000 }],
+])('if %s is slow, a smaller version plays, and is no choice', async (_, cached) => {
+  server.use(withSmaller(aFilm(2, 2.2), aFilm(3, 1), aFilm(4, 0.5)), withCache(cached))
+  const { media, runs, begins, pause, user, router } = await watch()
+  await runs(6, 2 / 3)
+  await gets(media, '/api/stream/3')
+  const ids: string[] = []
+  server.events.on('request:start', ({ request }) => {
+    if (request.url.endsWith('/progress')) ids.push(new URL(request.url).pathname)
+  })
+  begins()
+  await runs(3, 1)
+  pause()
+  await waitFor(() =>
+    expect(saved.at(-1)).toMatchObject({ position: expect.closeTo(7) as number, source_id: 3 }),
+  )
+  expect(new Set(ids)).toEqual(new Set(['/api/files/1/progress']))
+  expect(router.state.location.pathname).toBe('/watch/1')
+
+  await user.click(await screen.findByRole('button', { name: 'Quality' }))
+  expect(screen.getByRole('menuitemradio', { checked: true })).toHaveTextContent('Automatic')
+  await user.click(screen.getByRole('menuitemradio', { name: 'Original' }))
+  await gets(media, '/api/stream/1')
+})
+
+test('a version that the person has chosen is converted, and not replaced', async () => {
+  server.use(withSmaller(aFilm(3, 1)))
+  remembered.version = FILM.id
+  const { media, runs } = await watch()
+  await runs(6, 2 / 3)
+  await gets(media, '/1/converted/480-stereo0/')
+})
+
+test('two stalls in cached parts step down without a question', async () => {
+  const { media, at, fire } = await watch()
+  for (const time of [10, 20]) {
+    at(time)
+    fire('waiting', 'playing')
+  }
+  await gets(media, '/480-stereo0/')
+  expect(screen.queryByText(/too slowly/)).toBeNull()
+})
+
+test('a line that is fast twice in a row gets the original again', async () => {
+  prefer({ slowLine: { rate: 2e6, node: '', at: Date.now() } })
+  let trials = 0
+  server.use(
+    http.get('/api/stream/1', () => {
+      trials++
+      return new HttpResponse(new Uint8Array(1_000), { status: 206 })
+    }),
+  )
+  const { media, runs } = await watch()
+  expect(media).toHaveAttribute('data-step', 'picture')
+  // A trial ends in its own time, and the film's seconds do not count meanwhile.
+  while (trials < 2 && media.currentTime < 500) {
+    expect(screen.queryByText(UP)).toBeNull()
+    await runs(1, 1)
+  }
+  await screen.findByText(UP)
+  await gets(media, '/api/stream/1')
+  expect(preferences.get().slowLine).toBeUndefined()
+})
+
+const KEYFRAMES = 'GET /api/files/{id}/keyframes'
+const keyframes = { times: [96.1, 108.1, 203.1], offsets: [1_000, 2_000, 3_000] }
+
+test('the timeline and the skip keys go to keyframes, and a step of one frame does not', async () => {
+  server.use(answer(KEYFRAMES, keyframes), withCache({ ranges: [] }))
+  const { media, user } = await watch()
+  await waitFor(() => expect(player.current.get()?.film?.keyframes).toEqual(keyframes))
+  const bar = screen.getByRole('slider', { name: 'Seek' })
+  fireEvent.input(bar, { target: { value: 100 } })
+  fireEvent.change(bar)
+  expect(media.currentTime).toBe(96.1)
+  expect(bar).toHaveValue('96.1')
+  await user.keyboard('l')
+  expect(media.currentTime).toBe(108.1)
+  await user.keyboard(',')
+  expect(media.currentTime).toBeCloseTo(108.1 - 1 / 24)
+})
+
+test.each([
+  ['a resume goes to the keyframe before', answer(KEYFRAMES, keyframes), '', '#t=96.1'],
+  ['a link with a time is exact', answer(KEYFRAMES, keyframes), '?t=104', '#t=104'],
+  ['a resume does not wait for the index', hanging(KEYFRAMES), '', '#t=105'],
+])('%s', async (_, handler, search, want) => {
+  server.use(handler, withCache({ ranges: [] }))
+  // A busy machine must not end the wait for an answer that comes.
+  if (want === '#t=96.1')
+    vi.spyOn(await import('@/lib/pause'), 'pause').mockReturnValue(new Promise(() => undefined))
+  await gets((await open({ ...FILM, start_at: 105 }, search)).media, want)
+})
