@@ -6,9 +6,10 @@ import { check } from './axe'
 import { encode } from './demo'
 import { type Household, sentFile } from './household'
 import { Media, NOISE } from './media'
-import { leave, plays, video } from './screen'
+import { leave, plays, seeksExactly, video } from './screen'
 
 const media = new Media()
+test.beforeEach(({ page }) => seeksExactly(page))
 test.afterAll(() => media.remove())
 test.afterEach(({ page }) => leave(page))
 

@@ -78,10 +78,12 @@ async function playBriefly(withSound: boolean) {
 }
 
 /** Seeks with the seek bar. */
-export function seekTo(seconds: number) {
+export async function seekTo(seconds: number) {
   const bar = document.querySelector<HTMLInputElement>('[aria-label=Seek]')
   if (!bar) throw new Error('the page has no seek bar')
   Object.assign(bar, { value: String(seconds) }).dispatchEvent(new Event('change'))
+  await new Promise((resolve) => setTimeout(resolve))
+  return Number(bar.value)
 }
 
 /** Checks the clip that a page has opened: its step, picture and sound, a seek to 60 %, and one back. */
@@ -91,8 +93,10 @@ export async function playsWell(evaluate: Evaluate, clip: Clip, step: string): P
   const often = { intervals: [50, 100, 200] }
   await expect.poll(() => evaluate(look, null), often).not.toBeNull()
   expect(await evaluate(playBriefly, sound), 'at the start').toEqual({ moved: true, sound })
-  for (const place of [0.6 * SECONDS, 3]) {
-    await evaluate(seekTo, place)
+  for (const target of [0.6 * SECONDS, 3]) {
+    // The bar shows where the seek lands: at a keyframe, if the target is not at home yet.
+    const place = await evaluate(seekTo, target)
+    expect(Math.abs(place - target), 'the seek bar').toBeLessThan(5)
     await expect(async () => {
       const shown = await evaluate(look, null)
       expect(shown).toMatchObject({ step, upright: clip.remux?.includes('rotate') === true })

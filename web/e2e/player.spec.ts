@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import { Demo, Films } from './demo'
-import { video, watch } from './screen'
+import { seeksExactly, video, watch } from './screen'
 
 interface File {
   id: number
@@ -19,6 +19,7 @@ test.beforeAll(async ({ browser }) => {
   demo = await Demo.start(1, undefined, { FFMPEG_PATH: 'off' })
   page = await browser.newPage()
   faults = watch(page, demo.ready.url)
+  await seeksExactly(page)
   await page.clock.install()
   await page.goto((await demo.say('/web')).buttons?.[0]?.[0]?.url ?? '')
   await page.getByRole('button', { name: /log in as/i }).click()

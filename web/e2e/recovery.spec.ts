@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { Demo, Films } from './demo'
 import { printTime } from './limits'
-import { plays, video } from './screen'
+import { plays, seeksExactly, video } from './screen'
 
 let demo: Demo
 let title: string
@@ -17,6 +17,7 @@ test.beforeAll(async () => {
   await demo.send({ media: film })
 })
 
+test.beforeEach(({ page }) => seeksExactly(page))
 test.afterAll(async () => {
   await demo.stop()
   films.remove()

@@ -62,6 +62,17 @@ export function watch(page: Page, address: string): string[] {
   return faults
 }
 
+/** Keeps the keyframes from the player. Where a seek lands would otherwise depend on how fast the cache has filled. */
+export async function seeksExactly(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const { fetch } = window
+    window.fetch = (asked, init) =>
+      typeof asked === 'string' && asked.endsWith('/keyframes')
+        ? Promise.resolve(Response.json({ times: [], offsets: [] }))
+        : fetch(asked, init)
+  })
+}
+
 /** Leaves the player as a person would. A browser that is just closed keeps its place on the converter for a while. */
 export async function leave(page: Page): Promise<void> {
   await page.goto('about:blank')

@@ -31,7 +31,7 @@ export async function pressToPicture(
   return measured.evaluate(({ ms }) => ms)
 }
 
-/** Seeks with the seek bar, if the page has one. Returns the ms until the picture of that place is shown. */
+/** Seeks to the exact second. Returns the ms until the picture of that place is shown. */
 export const seek = (page: Page, to: number) =>
   page.locator('video').evaluate(
     (film: HTMLVideoElement, to) =>
@@ -42,9 +42,7 @@ export const seek = (page: Page, to: number) =>
           else film.requestVideoFrameCallback(shown)
         }
         film.requestVideoFrameCallback(shown)
-        const bar = document.querySelector<HTMLInputElement>('[aria-label=Seek]')
-        if (bar) Object.assign(bar, { value: String(to) }).dispatchEvent(new Event('change'))
-        else film.currentTime = to
+        film.currentTime = to
       }),
     to,
   )

@@ -16,7 +16,7 @@ import {
 import { check } from './axe'
 import { sentFile } from './household'
 import { Media } from './media'
-import { cues, plays, sounds, video } from './screen'
+import { cues, plays, seeksExactly, sounds, video } from './screen'
 
 const media = new Media()
 let folder: number
@@ -43,6 +43,7 @@ const home = household(
   },
   { ffmpeg: true },
 )
+test.beforeEach(({ page }) => seeksExactly(page))
 test.afterAll(() => media.remove())
 test.beforeEach(async () => {
   await home().owner.call('POST /api/files/batch-mark', { ids: episodes, watched: false })

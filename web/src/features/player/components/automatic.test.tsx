@@ -1,14 +1,16 @@
 import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
-import { http, HttpResponse } from 'msw'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { prefer, preferences } from '@/lib/preferences'
 import { aFile, aPlan } from '@/testing/fixtures'
 import { open, saved } from '@/testing/player'
 import { answer, hanging, server } from '@/testing/server'
+import { tryRate } from '../api/try-rate'
 import '../engine/automatic'
 import { remembered } from '../engine/ladder'
 import { player } from '../engine/player'
+
+vi.mock('../api/try-rate')
 
 const DOWN = 'The connection is slow, so the film plays in a lower quality.'
 const UP = 'The connection is better, so the quality goes up.'
@@ -70,11 +72,16 @@ afterEach(() => {
   remembered.version = undefined
 })
 
+/** Waits for what changes nothing on the page. The interval of waitFor stands still here. */
+async function until(holds: () => unknown) {
+  while (!holds()) await act(() => new Promise((resolve) => setTimeout(resolve)))
+}
+
 async function watch(file = FILM, search = '') {
   const film = await open(file, search)
   const { media } = film
   await waitFor(() => expect(media).toHaveAttribute('data-step'))
-  await waitFor(() => expect(player.state.get().supply).toBeDefined())
+  await until(() => player.state.get().supply)
   await act(() => player.current.get()?.film?.known)
   await vi.dynamicImportSettled()
   const put = (values: object) => {
@@ -157,9 +164,8 @@ test.each([
   begins()
   await runs(3, 1)
   pause()
-  await waitFor(() =>
-    expect(saved.at(-1)).toMatchObject({ position: expect.closeTo(7) as number, source_id: 3 }),
-  )
+  await until(() => saved.at(-1)?.source_id)
+  expect(saved.at(-1)).toMatchObject({ position: expect.closeTo(7) as number, source_id: 3 })
   expect(new Set(ids)).toEqual(new Set(['/api/files/1/progress']))
   expect(router.state.location.pathname).toBe('/watch/1')
 
@@ -177,6 +183,42 @@ test('a version that the person has chosen is converted, and not replaced', asyn
   await gets(media, '/1/converted/480-stereo0/')
 })
 
+test('a film keeps its version while its subtitles have a delay', async () => {
+  server.use(withSmaller(aFilm(3, 1)))
+  const { media, runs } = await watch()
+  act(() => player.current.get()?.film?.subtitles.delayBy(1))
+  await runs(6, 2 / 3)
+  await gets(media, '/1/converted/480-stereo0/')
+})
+
+test('a smaller version is not converted to a quality with a higher bitrate', async () => {
+  server.use(withSmaller(aFilm(3, 1)), withCache({ ranges: [], rate: 250_000 }))
+  const { media, runs, begins } = await watch()
+  await runs(6, 2 / 3)
+  await gets(media, '/api/stream/3')
+  await act(() => player.current.get()?.film?.known)
+  begins()
+  await runs(65, 1)
+  expect(screen.queryByText(UP)).toBeNull()
+  expect(media).toHaveAttribute('data-step', 'direct')
+})
+
+test('a step that does not play is taken back', async () => {
+  prefer({ slowLine: { rate: 2e6, node: '', at: Date.now() } })
+  server.use(withSmaller(aFilm(3, 1)))
+  const { media } = await open(FILM)
+  for (const [fails, next] of [
+    ['/api/stream/3', '/1/converted/480-stereo0/'],
+    ['/1/converted/480-stereo0/', '/api/stream/1'],
+  ] as const) {
+    await gets(media, fails)
+    await act(() => player.current.get()?.film?.known)
+    act(() => player.current.get()?.engine.send({ type: 'denied', failure: undefined }))
+    await act(() => vi.advanceTimersByTimeAsync(1_000))
+    await gets(media, next)
+  }
+})
+
 test('two stalls in cached parts step down without a question', async () => {
   const { media, at, fire } = await watch()
   for (const time of [10, 20]) {
@@ -189,20 +231,12 @@ test('two stalls in cached parts step down without a question', async () => {
 
 test('a line that is fast twice in a row gets the original again', async () => {
   prefer({ slowLine: { rate: 2e6, node: '', at: Date.now() } })
-  let trials = 0
-  server.use(
-    http.get('/api/stream/1', () => {
-      trials++
-      return new HttpResponse(new Uint8Array(1_000), { status: 206 })
-    }),
-  )
+  for (const rate of [9e6, 2e6, 9e6, 9e6]) vi.mocked(tryRate).mockResolvedValueOnce(rate)
   const { media, runs } = await watch()
   expect(media).toHaveAttribute('data-step', 'picture')
-  // A trial ends in its own time, and the film's seconds do not count meanwhile.
-  while (trials < 2 && media.currentTime < 500) {
-    expect(screen.queryByText(UP)).toBeNull()
-    await runs(1, 1)
-  }
+  await runs(119, 1)
+  expect(screen.queryByText(UP)).toBeNull()
+  await runs(1, 1)
   await screen.findByText(UP)
   await gets(media, '/api/stream/1')
   expect(preferences.get().slowLine).toBeUndefined()
@@ -214,7 +248,7 @@ const keyframes = { times: [96.1, 108.1, 203.1], offsets: [1_000, 2_000, 3_000] 
 test('the timeline and the skip keys go to keyframes, and a step of one frame does not', async () => {
   server.use(answer(KEYFRAMES, keyframes), withCache({ ranges: [] }))
   const { media, user } = await watch()
-  await waitFor(() => expect(player.current.get()?.film?.keyframes).toEqual(keyframes))
+  await until(() => player.current.get()?.film?.keyframes.times.length)
   const bar = screen.getByRole('slider', { name: 'Seek' })
   fireEvent.input(bar, { target: { value: 100 } })
   fireEvent.change(bar)

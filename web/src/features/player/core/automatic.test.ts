@@ -52,13 +52,13 @@ test('a rate is that of the last five seconds, and an outage has none', () => {
 
 test('each step up that was taken back doubles the checks for the next', () => {
   const patience = new Patience()
-  const checksUntilUp = () => Array.from({ length: 20 }).findIndex(() => patience.allows(true)) + 1
+  const checksUntilUp = () => Array.from({ length: 99 }).findIndex(() => patience.allows(true)) + 1
   expect([true, false, true].map((isGood) => patience.allows(isGood))).not.toContain(true)
   patience.stepDown()
-  const counts = [false, false, true, false].map((forGood) => {
+  const counts = [false, false, true, false].map((mayBeConverter) => {
     const count = checksUntilUp()
-    patience.stepDown(forGood)
+    patience.stepDown(mayBeConverter)
     return count
   })
-  expect(counts).toEqual([2, 4, 8, 0])
+  expect(counts).toEqual([2, 4, 8, 64])
 })

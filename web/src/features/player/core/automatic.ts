@@ -85,9 +85,9 @@ export class Patience {
     return (this.rose = true)
   }
 
-  /** `forGood`: the cause is not the line, so no check can show that it is over. */
-  stepDown(forGood = false): void {
-    this.needed *= forGood ? Infinity : this.rose ? 2 : 1
+  /** No check shows that a converter has become faster, so a film that may have waited for one is slow to try again. */
+  stepDown(mayBeConverter = false): void {
+    this.needed *= mayBeConverter ? 8 : this.rose ? 2 : 1
     this.good = 0
     this.rose = false
   }

@@ -14,11 +14,13 @@ import {
   runsOut,
 } from '../core/automatic'
 import { slowWay, startOf } from '../core/playback'
+import { lacksConverter } from '../core/recovery'
 import { isLineTooSlow, lineRate } from '../core/supply'
 import type { Film } from './film'
 import { remembered } from './ladder'
 import { load, unload } from './loaded'
 import { listenToMediaKeys } from './media-keys'
+import { followNewerPlace } from './newer-place'
 import { type Loaded, player } from './player'
 import { readingOf } from './reading'
 
@@ -40,6 +42,8 @@ class Automatic {
   private telegram = Infinity
   /** The bitrate of each file that has played without a lower quality. A device may need it converted all the same. */
   private readonly bitrates = new Map<number, number>()
+  /** The steps that have not played. */
+  private readonly failed: Rung[] = []
   /** What had arrived a second ago. `from` changes with each load and seek. */
   private last?: { from: number; bits: number; seconds: number }
   private played = 0
@@ -56,8 +60,8 @@ class Automatic {
         if (slowWay(player.state.get())) queueMicrotask(() => this.act(() => this.afterStalls()))
       }),
       preferences.subscribe(() => {
-        const { file, loaded } = this
-        if (preferences.get().quality === 'original' && loaded?.film?.source.id !== file.id)
+        const { file, source } = this
+        if (preferences.get().quality === 'original' && source.id !== file.id)
           void this.play({ file: file.id })
       }),
       player.current.subscribe(() => {
@@ -66,7 +70,7 @@ class Automatic {
         for (const stop of stops) stop()
       }),
     ]
-    if (this.line < Infinity && this.isOn) await this.stepDown(this.best)
+    if (this.line < Infinity && this.isOn) await this.fit()
   }
 
   private get loaded(): Loaded | undefined {
@@ -74,13 +78,21 @@ class Automatic {
     return loaded?.file === this.file ? loaded : undefined
   }
 
+  private get source(): MediaFile {
+    return this.loaded?.film?.source ?? this.file
+  }
+
   private get isOn(): boolean {
     return preferences.get().quality === undefined && this.loaded?.film?.ladder.isForced === false
   }
 
   private get files(): MediaFile[] {
-    const isChosen = remembered.version === this.file.id
-    const smaller = player.film.get().versions.filter((one) => one.smaller && !isChosen)
+    const { versions, subtitle, delay } = player.film.get()
+    const { source } = this
+    // Another version would lose the delay, and may lack the subtitles inside this one.
+    const needsOwn = subtitle?.track !== undefined || remembered.version === source.id
+    if (delay !== 0 || (needsOwn && source.id === this.file.id)) return [source]
+    const smaller = versions.filter((one) => one.smaller)
     return [this.file, ...smaller.map(({ file }) => file).sort((a, b) => b.file_size - a.file_size)]
   }
 
@@ -91,7 +103,7 @@ class Automatic {
   /** Returns what can play while Telegram sends a rate, the best first, and which of it plays now. */
   private rungs(telegram = this.telegram): { all: Rung[]; now?: Rung } {
     const { plan, quality, step } = player.film.get()
-    const source = this.loaded?.film?.source ?? this.file
+    const { source } = this
     if (step && quality === undefined)
       this.bitrates.set(source.id, step.bitrate ?? this.sizeRate(source))
     const sizes = this.files.map((one) => ({ file: one.id, bitrate: this.sizeRate(one) }))
@@ -107,8 +119,12 @@ class Automatic {
     }))
     const rungs: Rung[] = [...files, ...qualities]
     const arrives = sizes.slice(largest && sizes.indexOf(largest)).map(({ file }) => file)
+    const helps = ({ file, quality, bitrate }: Rung) =>
+      arrives.includes(file) &&
+      (quality === undefined || bitrate < (this.bitrates.get(file) ?? Infinity)) &&
+      !this.failed.some((one) => one.file === file && (!one.quality || quality))
     return {
-      all: rungs.filter(({ file }) => arrives.includes(file)),
+      all: rungs.filter(helps),
       now: rungs.find((one) => one.file === source.id && one.quality === quality),
     }
   }
@@ -118,11 +134,21 @@ class Automatic {
   }
 
   private act(action: () => Promise<void>): void {
-    const { playing, trouble } = player.state.get()
+    const { playing, trouble, why } = player.state.get()
     if (this.busy) return
-    this.busy = playing && !trouble && this.isOn
-    if (this.busy) void action().finally(() => (this.busy = false))
+    const fails = trouble !== undefined || lacksConverter(why)
+    this.busy = (playing || fails) && this.isOn
+    if (this.busy) void (fails ? this.takeBack() : action()).finally(() => (this.busy = false))
     else this.forgetSamples()
+  }
+
+  /** A film that stutters is better than a step that does not play. */
+  private async takeBack(): Promise<void> {
+    const { now } = this.rungs()
+    if (!now || (now.file === this.file.id && now.quality === undefined)) return
+    this.failed.push(now)
+    await this.play(this.best ?? { file: this.file.id })
+    await this.fit() // a file's qualities are known only when it plays
   }
 
   private async tick(): Promise<void> {
@@ -134,7 +160,7 @@ class Automatic {
       if (!state.waiting && ++this.played % CHECK_EVERY === 0) await this.check()
     } else if (loaded.engine.received || nodesAreAhead(loaded.film.keyframes, state, rate)) {
       rememberRate((this.line = rate))
-      await this.stepDown(this.best)
+      await this.fit()
     } else if (state.supply && isLineTooSlow(state.supply, state)) await this.relieveTelegram()
   }
 
@@ -164,34 +190,39 @@ class Automatic {
     if (way === 'telegram') return this.relieveTelegram()
     const lower = way && now && all.find(({ bitrate }) => bitrate < now.bitrate)
     if (!lower) return
+    const converts = player.film.get().step?.kind === 'picture'
     this.line = Math.min(this.line, now.bitrate)
-    await this.stepDown(lower, player.film.get().step?.kind === 'picture')
+    if (!converts) rememberRate(this.line)
+    await this.stepDown(lower, converts)
   }
 
   /** A conversion reads the same bytes from Telegram, so only another file helps. */
   private async relieveTelegram(): Promise<void> {
     const { supply } = player.state.get()
     const rate = supply ? 8 * lineRate(supply) : 0
-    const [{ all, now }, source] = [this.rungs(rate), this.loaded?.film?.source]
-    if (rate === 0 || !now || all.some(({ file }) => file === source?.id)) return
+    const { all, now } = this.rungs(rate)
+    if (rate === 0 || !now || all.some(({ file }) => file === now.file)) return
     this.telegram = rate
-    await this.stepDown(this.best, false, true)
+    if (this.best) await this.stepDown(this.best)
   }
 
-  private async stepDown(to: Rung | undefined, forGood = false, anyway = false): Promise<void> {
-    const { now } = this.rungs()
-    if (!to || !now || (to.bitrate >= now.bitrate && !anyway)) return
-    this.patience.stepDown(forGood)
-    toast({ text: slowTexts.steppedDown })
+  private async fit(): Promise<void> {
+    const [{ now }, { best }] = [this.rungs(), this]
+    if (best && now && best.bitrate < now.bitrate) await this.stepDown(best)
+  }
+
+  private async stepDown(to: Rung, mayBeConverter = false): Promise<void> {
+    this.patience.stepDown(mayBeConverter)
+    toast({ text: mayBeConverter ? slowTexts.converted : slowTexts.steppedDown })
     await this.play(to)
   }
 
   /** Steps up if both lines have had plenty of room for some time. */
   private async check(): Promise<void> {
-    const [{ supply, speed }, source] = [player.state.get(), this.loaded?.film?.source]
+    const [{ supply, speed }, { source }] = [player.state.get(), this]
     const { all, now } = this.rungs(Infinity)
     const [top] = all
-    if (!supply || !source || !now || !top || now === top) return
+    if (!supply || !now || !top || now === top) return
     const wanted = AMPLE * top.bitrate * speed
     const line = this.line < Infinity ? await tryRate(source.stream_url, supply, wanted) : Infinity
     const telegram = this.telegram < Infinity ? Math.max(this.telegram, 8 * supply.rate) : Infinity
@@ -199,7 +230,8 @@ class Automatic {
       ({ bitrate }) => bitrate > now.bitrate && AMPLE * bitrate * speed <= line,
     )
     this.forgetSamples()
-    if (!this.patience.allows(better !== undefined) || !better || !this.isOn) return
+    const goesOn = this.isOn && player.state.get().playing
+    if (!goesOn || !this.patience.allows(better !== undefined) || !better) return
     const isBest = better.file === top.file && better.quality === undefined
     rememberRate((this.line = isBest ? Infinity : line))
     this.telegram = better.file === top.file ? Infinity : telegram
@@ -208,19 +240,21 @@ class Automatic {
   }
 
   private async play({ file: id, quality }: Omit<Rung, 'bitrate'>): Promise<void> {
-    const [before, source] = [this.loaded, this.files.find((one) => one.id === id)]
+    const [before, source] = [this.loaded, [this.file, ...this.files].find((one) => one.id === id)]
     if (!before?.film || !source) return
     this.forgetSamples()
     before.engine.send({ type: 'adapted' })
     if (before.film.source.id === id) return before.film.ladder.wish({ quality })
     const { media, start, engine } = before
-    const { duration, time, playing } = engine.state
+    const { duration, time, playing, opened } = engine.state
     unload(before, media)
     const state = { ...startOf(duration, time), playing }
     const loaded = load(player, this.file, state, { kept: media, source })
     player.state.set(loaded.engine.state)
     player.current.set({ ...loaded, start })
     listenToMediaKeys(player, loaded)
+    // The question of the film's start may still be open.
+    if (!opened) void followNewerPlace(player, player.current.get())
     await loaded.film?.known
   }
 }

@@ -83,6 +83,7 @@ export class Film {
   keyframes = NO_KEYFRAMES
 
   private readonly ended = new AbortController()
+  private onBegin?: () => void
   private prepared = false
   /** The latest second at which the film has been since it was opened. */
   private furthest = 0
@@ -97,7 +98,8 @@ export class Film {
     changeTo?: MediaFile,
   ) {
     const { signal } = this.ended
-    const source = (this.source = changeTo ?? file)
+    // The tracks that were chosen for the film's folder count for each version.
+    const source = (this.source = changeTo ? { ...changeTo, folder_id: file.folder_id } : file)
     store.set(NO_FILM)
     this.previews = new Previews(source.id, signal)
     this.ladder = new Ladder(source, signal, (state) => {
@@ -145,8 +147,9 @@ export class Film {
     else this.change({ audio })
   }
 
-  /** Without keyframes, all seeks are exact. */
-  async readKeyframes(): Promise<void> {
+  /** Call it when the film begins to load. It resolves with the keyframes; without them, all seeks are exact. */
+  async begin(): Promise<void> {
+    this.onBegin?.()
     const input = { path: { id: this.source.id }, signal: this.ended.signal }
     this.keyframes = await call('GET /api/files/{id}/keyframes', input).catch(() => NO_KEYFRAMES)
   }
@@ -173,7 +176,7 @@ export class Film {
   }
 
   private async adapt(): Promise<void> {
-    await this.known
+    await Promise.all([this.known, new Promise<void>((resolve) => (this.onBegin = resolve))])
     if (!this.ended.signal.aborted) await (await import('./automatic')).adapt(this)
   }
 

@@ -335,7 +335,7 @@ export function playNative(
       converted.ticket = next
       if (film) film.subtitles.ticket = next
     })
-    const keyframes = film?.readKeyframes()
+    const keyframes = film?.begin()
     if (film && resumes) {
       const answers = Promise.all([keyframes, supplyWatch.read()])
       await Promise.race([answers, pause(KEYFRAMES_WITHIN, signal)]).catch(() => undefined)
