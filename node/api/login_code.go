@@ -163,6 +163,9 @@ func (rt loginRoutes) waitForCode(ctx context.Context, q *request, p codePoll, w
 			continue
 		case <-timeout.C:
 		case <-rt.whileServing.Done():
+			if wait > 0 && !p.acceptsPending { // an early ErrCodePending would mean that the code is wrong
+				return errDraining
+			}
 		case <-ctx.Done():
 			return errClientGone
 		}

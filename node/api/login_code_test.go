@@ -254,6 +254,22 @@ func TestTypedBotCode(t *testing.T) {
 	}
 }
 
+func TestAShutdownDoesNotCallATypedCodeWrong(t *testing.T) {
+	needs.RaceDetector(t)
+	srv := newTestServer(t)
+	c, err := srv.DB.AddBotCode(t.Context(), srv.Ada.ID)
+	check.OK(t, err)
+	polls, held := watchPolls(srv), make(chan apitest.Response, 1)
+	go func() {
+		held <- srv.Do(apitest.Call{Method: "POST", Path: "/api/auth/code", Body: map[string]any{"code": c.Code}})
+	}()
+	<-polls
+	check.OK(t, srv.Stop())
+	if a := <-held; a.StatusCode != 503 || !strings.Contains(string(a.Bytes), `"draining"`) {
+		t.Errorf("got status %d, want 503 with the code draining: %s", a.StatusCode, a.Bytes)
+	}
+}
+
 // A login code that the bot has created also works at the route for login codes that devices show,
 // because existing apps send it there.
 func TestBotCodeSentToVerify(t *testing.T) {
