@@ -15,12 +15,13 @@ import { fold } from '@/lib/words'
 import { fileIdsQuery, filesQuery, PAGE_SIZE } from '../../api/files'
 import type { Entry } from '../../core/item'
 import { isWall, type Look, type Shape } from '../../core/layout'
+import { hasOneFilePerTitle } from '../../core/view'
 import { useTools } from '../tools/tools'
 import { CardList } from './card-list'
 import { Loaded, type Source } from './loaded'
 import type { Bar } from './section-bar'
 import { SelectionBar } from './selection-bar'
-import { pagesWith, useFileEntries } from './use-file-entries'
+import { pagesWith, readTitles, useFileEntries } from './use-file-entries'
 import { useSelection } from './use-selection'
 import { useView } from './use-view'
 
@@ -162,7 +163,13 @@ function Items(props: ItemsProps) {
 
   async function unloadedByPlace(places: number[]) {
     const [ids, read] = await Promise.all([idsByPlace(), readUnloaded?.(places)])
-    return ids.map((id, place) => id ?? read?.[place])
+    // An id would stand for only one version of its title.
+    const inList = places.flatMap((place) => (ids[place] ? place - leading : []))
+    const titles =
+      query && look.view !== 'list' && hasOneFilePerTitle(query)
+        ? await readTitles(client, query, inList)
+        : undefined
+    return ids.map((id, place) => (id ? (titles?.get(id) ?? id) : read?.[place]))
   }
 
   /** Looks in the pages from the first on, and then asks the server. */

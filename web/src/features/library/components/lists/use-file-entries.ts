@@ -1,4 +1,4 @@
-import { useQueries, type UseQueryResult } from '@tanstack/react-query'
+import { type QueryClient, useQueries, type UseQueryResult } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import type { Schemas } from '@/lib/api.gen'
 import { cardTitles, type MediaFile } from '@/lib/media-file'
@@ -38,6 +38,14 @@ const joinPages = (pages: number[]) => [...new Set(pages)].sort((a, b) => a - b)
 export function pagesWith(places: number[]): string {
   const pageOf = (place: number) => Math.floor(Math.max(0, place) / PAGE_SIZE) + 1
   return joinPages([1, ...places.map(pageOf)])
+}
+
+/** Reads the cards at these places of a list that has one card for each title, by the ids of their files. */
+export async function readTitles(client: QueryClient, query: FileQuery, places: number[]) {
+  const numbers = pagesWith(places).split(',').map(Number)
+  const pages = await Promise.all(numbers.map((page) => client.query(filesQuery(query, page))))
+  const files = pages.flatMap((page) => page.files)
+  return new Map(files.map((file) => [file.id, entryOf(file, undefined, true)]))
 }
 
 /**

@@ -14,6 +14,8 @@ export type Selection = ReturnType<typeof useSelection>
 /** For each place that is not loaded: its card, or the id of its file. */
 type Unloaded = (Entry | number | undefined)[]
 
+const isFile = (one: Unloaded[number]) => typeof one === 'number' || one?.item.type === 'file'
+
 /** The selection in a list. */
 export function useSelection(
   entries: (Entry | undefined)[],
@@ -64,7 +66,7 @@ export function useSelection(
         if (turn.current !== mine) return
         set(withIds(ids))
         if (places.some((place) => place >= ids.length && !entries[place]))
-          toast({ text: listTexts.selectionLimit(ids.filter(Number.isInteger).length) })
+          toast({ text: listTexts.selectionLimit(ids.filter(isFile).length) })
         else if (places.some((place) => !entries[place] && ids[place] === undefined))
           toast({ text: listTexts.onlyLoaded })
       },
