@@ -1,6 +1,7 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { http } from 'msw'
 import { expect, test, vi } from 'vitest'
+import { refreshLibrary } from '@/lib/library-key'
 import type { MediaFile } from '@/lib/media-file'
 import { aFile, aWork } from '@/testing/fixtures'
 import { chooseAction } from '@/testing/menu'
@@ -50,6 +51,43 @@ test.each([
   await screen.findByText(/2 files/)
   await user.click(screen.getByRole('button', { name: 'Move to trash' }))
   await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids: [1, 2] }]]))
+})
+
+test('an episode is one item, and is deleted with the versions that it has now', async () => {
+  const sent = serve(episodes)
+  const { user, client } = renderApp('/favourites')
+  await chooseAction(user, 'Film 1.mp4', 'Delete')
+  await screen.findByText(/2 files/)
+  expect(screen.getByRole('dialog')).toHaveAccessibleName(/^Delete “\W*Film 1\W*”/)
+  const files = [...episodes, inWork(4, { kind: 'series', role: 'episode', season: 1, episode: 1 })]
+  server.use(answer('GET /api/works/{id}', aWork(1, { kind: 'series', files })))
+  void refreshLibrary(client)
+  await screen.findByText(/3 files/)
+  await user.click(screen.getByRole('button', { name: 'Move to trash' }))
+  await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids: [1, 2, 4] }]]))
+})
+
+test('Select all takes all versions of a favourite that is not loaded yet', async () => {
+  const sent = serve(versions)
+  const others = Array.from({ length: 100 }, (_, i) => aFile(i + 10, { favorite: true }))
+  const listed = [...others, ...versions.slice(0, 1)]
+  const ids = listed.map(({ id }) => id)
+  server.use(
+    answer('GET /api/files', ({ query }) => {
+      const page = Number(query.get('page') ?? 1)
+      const files = listed.slice(100 * (page - 1), 100 * page)
+      const list = { files, total: listed.length, page, per_page: 100, next_cursor: null }
+      return query.has('fields') ? { ...list, files: [], ids } : list
+    }),
+  )
+  const { user } = renderApp('/favourites')
+  await screen.findByText('Film 10')
+  await user.keyboard('{Control>}a{/Control}')
+  await screen.findAllByText('101 selected')
+  await user.keyboard('{Delete}')
+  await screen.findByText(/102 files/)
+  await user.click(screen.getByRole('button', { name: 'Move to trash' }))
+  await waitFor(() => expect(sent.mock.calls).toMatchObject([[{ ids: [...ids, 2] }]]))
 })
 
 test.each(['/favourites?view=list', '/favourites?size=medium', '/recent'])(

@@ -9,7 +9,7 @@ export interface Target {
   items: Item[]
   /** Selected files whose page has not been loaded. */
   unloaded: number[]
-  /** The files of the works among the items, once they are read. */
+  /** The files of the works among the items, and the other versions of episodes, once they are read. */
   files?: number[]
   /** The folder that has all of them, if the list knows it. */
   folder?: number
@@ -54,7 +54,7 @@ export function onlyFile(target: Target | undefined): MediaFile | undefined {
 /** Returns what a sentence says of a target: its name, or the number of its items. `folders` are those that were found. */
 export function describe(target: Target, missing: number[] = [], folders?: number[]): What {
   const item = onlyItem(target)
-  if (item) return nameOf(item)
+  if (item) return item.type === 'file' && target.files?.length ? item.file.label : nameOf(item)
   const gone = new Set(missing)
   const files = target.items.flatMap((one) => (one.type === 'file' ? one.file.id : []))
   const goneFolders = folders ? idsOf(target).folders.length - folders.length : 0

@@ -10,25 +10,40 @@ import { trashDaysQuery } from '../../api/trash'
 import { workQuery } from '../../api/works'
 import { fileOf, isReceived, type Item } from '../../core/item'
 import { describe, idsOf, type Target, workIdsOf } from '../../core/target'
+import { itemsBehind, worksToRead } from '../../core/titles'
 import { folderById } from '../../core/tree'
 import { useTools } from '../tools/tools'
 import { ConfirmDeletion } from './confirm-deletion'
 
-/** Returns the target with the files that its works and series have now, because these may change while the question is open. */
+/** Returns the target with the files that its works, series and episodes have now, because these may change while the question is open. */
 function usePresentFiles(asked: Target) {
-  const works = useQueries({ queries: workIdsOf(asked).map(workQuery) })
+  const works = useQueries({ queries: worksToRead(asked).map(workQuery) })
   const listed = useInfiniteQuery({ ...seriesListQuery(asked.folder ?? ROOT), enabled: false }).data
-  const items = asked.items.flatMap<Item>((item) => {
+  const cards = asked.items.flatMap<Item>((item) => {
     if (item.type !== 'series' || asked.folder === undefined) return item
     const series = listed?.find(({ key }) => key === item.series.key)
     return series ? { ...item, series } : []
   })
   const error =
-    items.length < asked.items.length
+    cards.length < asked.items.length
       ? new ApiError(404, 'not_found', '')
       : works.find((one) => one.error)?.error
-  const files = works.flatMap(({ data }) => data?.files.map(({ id }) => id) ?? [])
-  return { target: { ...asked, items, files }, error }
+  const read = works.flatMap(({ data }) => data ?? [])
+  const behind = cards.map((card) => itemsBehind(card, read))
+  // An episode is one item, and its other versions are only files.
+  const target = { ...asked, items: behind.flatMap((all) => all.slice(0, 1)) }
+  const versions = behind.flatMap((all) => all.slice(1).flatMap((item) => fileOf(item) ?? []))
+  const whole = new Set(workIdsOf(target))
+  const ofWorks = read.flatMap(({ id, files }) => (whole.has(id) ? files : []))
+  return {
+    target: { ...target, files: [...ofWorks, ...versions].map(({ id }) => id) },
+    hasWholeWorks: ofWorks.length > 1,
+    lastCopies: behind
+      .flat()
+      .flatMap((item) => fileOf(item) ?? [])
+      .filter(isLastCopy).length,
+    error,
+  }
 }
 
 /** Only the server knows what goes along with single files. The counts of works and folders include it. */
@@ -42,7 +57,7 @@ function mayHaveCompanions({ items, unloaded, survivors }: Target): boolean {
 export function DeleteDialog({ target: asked, onClose }: { target: Target; onClose: () => void }) {
   const tools = useTools()
   const trash = useQuery(trashDaysQuery)
-  const { target, error: unread } = usePresentFiles(asked)
+  const { target, hasWholeWorks, lastCopies, error: unread } = usePresentFiles(asked)
   const [days, error] = unread ? [undefined, unread] : [trash.data, trash.error]
   const ids = idsOf(target)
   // Files may arrive in a folder while this question is open, and they would go with it.
@@ -52,7 +67,7 @@ export function DeleteDialog({ target: asked, onClose }: { target: Target; onClo
     return sum + (folderById(folders, item.folder.id) ?? item.folder).total_count
   }, ids.files.length)
   const fate = days === 0 ? texts.goesForGood(files) : texts.goesToTrash(files, days ?? 0)
-  const extent = target.files.length > 1 ? `${texts.wholeWorks} ` : ''
+  const extent = hasWholeWorks ? `${texts.wholeWorks} ` : ''
   const uncounted = mayHaveCompanions(target) ? ` ${texts.withCompanions}` : ''
   return (
     <ConfirmDeletion
@@ -60,7 +75,7 @@ export function DeleteDialog({ target: asked, onClose }: { target: Target; onClo
       text={days !== undefined ? extent + fate + uncounted : error ? errorLine(error) : ''}
       deletion={{ ids }}
       forGood={days === 0}
-      marked={target.items.flatMap((item) => fileOf(item) ?? []).filter(isLastCopy).length}
+      marked={lastCopies}
       onClose={onClose}
       onConfirm={
         days === undefined

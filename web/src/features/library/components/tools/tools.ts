@@ -203,7 +203,7 @@ export class Tools implements Actions {
       if (target.unloaded.length === 0 && target.items.every(isReceived))
         this.trash(target, toastTexts.left, true)
       else if (file && !isLastCopy(file) && days > 0) this.removeConfirmed(target, days)
-      else this.ask({ ask: 'delete', target })
+      else this.ask({ ask: 'delete', target: cards })
     })
   }
 
