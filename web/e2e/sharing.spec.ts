@@ -116,6 +116,22 @@ test('several people: one library for the family, each with their own progress',
   await owners.close()
 })
 
+test('the Share dialog shows Save in a small window', async ({ page }) => {
+  await home().owner.open(page, `/folder/${family}`)
+  await button(page, /^Share/).click()
+  const last = page.getByRole('dialog').getByRole('group').last()
+  await expect(page.getByRole('group', { name: nameOf(member) })).toBeVisible()
+  for (const size of [
+    { width: 740, height: 360 },
+    { width: 320, height: 480 },
+  ]) {
+    await page.setViewportSize(size)
+    await expect(button(page, 'Save')).toBeInViewport({ ratio: 1 })
+    await last.scrollIntoViewIfNeeded()
+    await expect(last).toBeInViewport()
+  }
+})
+
 test('share a film: its public link plays without a login @long', async ({ page }) => {
   const { url } = await home().owner.call<{ url: string }>('POST /api/links', { file_id: film })
   await page.goto(url)
