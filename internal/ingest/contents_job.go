@@ -45,6 +45,8 @@ type Contents struct {
 type contentsResult struct {
 	Facts facts.Facts `json:"facts"`
 	Size  int64       `json:"size"` // of the file that was read. It changes when an imported file gets its details, or pieces are joined
+	// KnowsFragments is false in earlier results, whose facts lack Fragmented.
+	KnowsFragments bool `json:"knows_fragments"`
 }
 
 func (c Contents) Job() Job {
@@ -86,7 +88,7 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 	case found.Facts.Container == "":
 		return "", ErrLimited
 	}
-	result, err := json.Marshal(contentsResult{found.Facts, f.Size})
+	result, err := json.Marshal(contentsResult{Facts: found.Facts, Size: f.Size, KnowsFragments: true})
 	return string(result), err
 }
 
@@ -114,6 +116,7 @@ func (c Contents) StoredFacts(ctx context.Context, user int32, f teleplay.File) 
 	if _, err := c.read(ctx, user, f.ID, &result); err != nil || result.Size != f.Size {
 		return facts.Facts{}, err
 	}
+	result.Facts.MayBeFragmented = result.Facts.Container == "mp4" && !result.KnowsFragments
 	return result.Facts, nil
 }
 
@@ -128,7 +131,7 @@ func (c Contents) CompleteFacts(ctx context.Context, user int32, f teleplay.File
 	if err != nil || found.Streams == 0 {
 		return err
 	}
-	result, err := json.Marshal(contentsResult{found, f.Size})
+	result, err := json.Marshal(contentsResult{Facts: found, Size: f.Size, KnowsFragments: true})
 	if err != nil {
 		return err
 	}

@@ -57,3 +57,23 @@ func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 		}
 	})
 }
+
+func TestAFilmThatMayBeFragmentedIsReadOnce(t *testing.T) {
+	o := newOwner(t)
+	stored, film := facts.Facts{Container: "mp4", Streams: 1, Video: []facts.Track{{Codec: "h264"}}, MayBeFragmented: true}, o.add(teleplay.File{})
+	reads, streams := 0, library.NewStreams(nil, nil, nil)
+	streams.CutOff = func(teleplay.File) bool { return false }
+	lib := newLibrary(library.Options{Catalog: o.db, Streams: streams, Services: library.Services{
+		StoredFacts: func(context.Context, int32, teleplay.File) (facts.Facts, error) { return stored, nil },
+		CompleteFacts: func(context.Context, int32, teleplay.File, io.ReaderAt) error {
+			reads, stored.Fragmented, stored.MayBeFragmented = reads+1, true, false
+			return nil
+		},
+	}})
+	for range 2 {
+		plan, err := lib.Plan(t.Context(), o.Viewer, film.ID, nil, library.Choice{Subtitle: playback.None}, playback.Converters{})
+		if err != nil || !plan.Facts.Fragmented || reads != 1 {
+			t.Errorf("after %d reads, the facts are %+v (%v)", reads, plan.Facts, err)
+		}
+	}
+}

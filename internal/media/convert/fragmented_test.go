@@ -8,7 +8,9 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/ffmpeg"
+	"github.com/teleplay/teleplay/internal/media/length"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/seekable"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -65,6 +67,14 @@ func TestAFragmentedFilmCostsAFewChunks(t *testing.T) {
 	unindexed := indexed[:len(indexed)-int(binary.BigEndian.Uint32(indexed[len(indexed)-4:]))]
 	if !bytes.HasPrefix(indexed[len(unindexed)+4:], []byte("mfra")) {
 		t.Fatal("the film has no index at its end")
+	}
+	for name, content := range map[string][]byte{"adding without ffmpeg": indexed, "the same without an index": unindexed} {
+		film, file := &countedFilm{content: content, chunks: map[int64]bool{}}, teleplay.File{Kind: teleplay.Video, Size: int64(len(content))}
+		r := seekable.New(file, film.ReadAt)
+		found, err := length.Find(r, file, func() (facts.Facts, error) { return facts.ReadOrProbe(t.Context(), r, file, nil, true) })
+		if f := found.Facts; err != nil || !playback.StartsLate(f) || len(film.chunks) > 12 {
+			t.Errorf("%s: %d chunks give the facts %+v (%v)", name, len(film.chunks), f, err)
+		}
 	}
 	copied, converted := copied, converted
 	copied.Audio, converted.Audio = playback.None, playback.None

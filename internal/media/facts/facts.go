@@ -15,6 +15,8 @@ type Facts struct {
 	Indexed   bool    `json:"indexed,omitempty"`  // whether Keyframes finds the keyframes
 	// Fragmented is true for an MP4 film whose beginning does not list its moofs. Players visit all of them before they start.
 	Fragmented bool `json:"fragmented,omitempty"`
+	// MayBeFragmented is true for an MP4 film whose facts were stored without a look at that.
+	MayBeFragmented bool `json:"-"`
 	// Streams is the number of all tracks, also of data and covers; 0 in Outdated facts. The files that are attached
 	// to a Matroska film do not count: they follow all tracks, and each would cost a download.
 	Streams int `json:"streams,omitempty"`

@@ -175,6 +175,11 @@ func (p planner) cheapSteps() []cheapStep {
 // largestLoadedWhole is the size in bytes up to which a film loads about as fast as a version of it starts.
 const largestLoadedWhole = 12 << 20
 
+// StartsLate reports whether a player may have to load all of a large file before it starts. A version needs only its own part.
+func StartsLate(f facts.Facts) bool {
+	return f.Fragmented && float64(f.Bitrate)/8*f.Duration > largestLoadedWhole
+}
+
 func (p planner) direct() cheapStep {
 	c := cheapStep{directStep, cmp.Or(p.client.pictureProblem(p.video), p.client.containerProblem(p.film)), cmp.Or(p.subtitleFlaw(true), p.hdrFlaw())}
 	if p.wish.Audio != None {
@@ -188,7 +193,7 @@ func (p planner) direct() cheapStep {
 		c.flaw = cmp.Or(c.flaw, texts.New("The film has no index for seeking"))
 	case usual && p.film.Start >= 1: // players show the file's own clock, so positions and subtitles would not fit
 		c.flaw = cmp.Or(c.flaw, texts.New("The film's clock does not start at zero"))
-	case p.film.Fragmented && float64(p.film.Bitrate)/8*p.film.Duration > largestLoadedWhole:
+	case StartsLate(p.film):
 		c.flaw = cmp.Or(c.flaw, texts.New("This device may have to load the whole recording before it starts"))
 	}
 	return c

@@ -221,6 +221,7 @@ func TestAPlanSaysWhatTheServerLacks(t *testing.T) {
 		want, reason, advice string
 	}{
 		{film("mkv", "h264", "aac", 2), playback.Converters{}, "direct", "as it is", "Install ffmpeg"},
+		{film("mp4", "h264", "aac", 2, fragmented), playback.Converters{}, "direct!", "load the whole recording before it starts", "Install ffmpeg"},
 		{film("mkv", "h264", "dts", 6), playback.Converters{}, "direct!", "cannot play DTS sound", "Install ffmpeg"},
 		{film("mkv", "h264", "eac3", 6), playback.Converters{Sound: true}, "copy-stereo0",
 			"cannot play Dolby Digital Plus sound, so the server converts the sound", "libx264"},

@@ -51,6 +51,7 @@ func (p *Profile) Decide(r Request) Decision {
 	why := p.fileProblems(file, r.Audio)
 	why.addIf(r.NoDirect, "DirectPlayError")
 	filePlays := len(why) == 0
+	why.addIf(playback.StartsLate(r.Film), wrongContainer)
 	why.addIf(r.SubtitlesNeedVersion, "SubtitleCodecNotSupported")
 	why.addIf(r.excess(r.Film.Bitrate) > 0, "ContainerBitrateExceedsLimit")
 	if len(why) == 0 {
@@ -58,7 +59,7 @@ func (p *Profile) Decide(r Request) Decision {
 	}
 	v := p.bestVersion(r)
 	if v != nil && filePlays {
-		helps := v.Height != 0 || (r.SubtitlesNeedVersion && r.Burn == playback.None)
+		helps := v.Height != 0 || playback.StartsLate(r.Film) || (r.SubtitlesNeedVersion && r.Burn == playback.None)
 		if !helps || r.losesSound(*v) {
 			v = nil
 		}

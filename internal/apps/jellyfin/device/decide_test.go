@@ -267,6 +267,11 @@ func TestLimitsOfTheRequest(t *testing.T) {
 	wantDecision(t, "", "copy-copy0 Container SubtitleCodec", burn, noEncoder, matroska)
 	wantDecision(t, "", "direct SubtitleCodec", burn, noDecoder)
 	wantDecision(t, "", "copy Container", matroska, noDecoder)
+	fragmented := func(r *Request) { r.Film.Fragmented = true }
+	wantDecision(t, "", "copy-copy0 Container", fragmented)
+	wantDecision(t, "", "direct", fragmented, func(r *Request) { r.Film.Duration = 5 })
+	wantDecision(t, "", "direct Container", fragmented, func(r *Request) { r.Converters = playback.Converters{} })
+	wantDecision(t, "", "direct Container", fragmented, noDecoder)
 	wantDecision(t, "", "copy-stereo0 Container", matroska, withSound("ac3", 6), func(r *Request) { r.MaxChannels = 2 })
 	wantDecision(t, "", "copy-stereo0 DirectPlayError", func(r *Request) { r.NoDirect, r.NoSoundCopy = true, true })
 	wantDecision(t, "", "1080-stereo0 DirectPlayError", func(r *Request) { r.NoDirect, r.NoPictureCopy = true, true })
