@@ -58,6 +58,7 @@ func TestTrialChoosesTheFirstEncoderThatWorks(t *testing.T) {
 		{name: "second card", encoders: all, devices: "dri/renderD128 dri/renderD129",
 			faults: "*renderD128*) exit 1 ;;", want: "h264_vaapi", device: "dri/renderD129"},
 		{name: "driver crashes", encoders: all, devices: "dri/renderD128", faults: "*vaapi*) kill -SEGV $$ ;;", want: "h264_qsv"},
+		{name: "Intel fails", encoders: all, devices: "dri/renderD128", faults: "*vaapi* | *qsv*) exit 1 ;;", want: "libx264"},
 		{name: "frames are lost", encoders: all, devices: "nvidia0", faults: "*nvenc*) last=48 ;;", want: "libx264"},
 		{name: "no forced keyframe", encoders: all, devices: "nvidia0", faults: "*nvenc*) key=0 ;;", want: "libx264"},
 		{name: "only hardware", encoders: "h264_nvenc", devices: "nvidia0", want: "h264_nvenc"},
@@ -81,6 +82,11 @@ for n in $(seq 0 $last); do case $n in 0 | $key) echo "0, $n" ;; *) echo "0, $n,
 				(a.Speed > 0) != (c.want != "") || (a.ProcessorSpeed > 0) != (c.want != "") || (a.Pictures() > 0) != (c.want != "") ||
 				(a.CardProblem != "") != (c.faults != "" && !strings.HasPrefix(c.want, "h264_")) {
 				t.Errorf("got %+v, want %s %s", a, c.want, c.device)
+			}
+			for _, cure := range []string{"i915.enable_guc=2", "non-free"} {
+				if strings.Contains(a.CardProblem, cure) != (c.name == "Intel fails") {
+					t.Errorf("the hint about %s is wrong in %q", cure, a.CardProblem)
+				}
 			}
 		})
 	}

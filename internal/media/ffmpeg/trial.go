@@ -43,6 +43,9 @@ func (p *Programs) Trial(ctx context.Context) Abilities {
 		}
 		if c.Encoder != software && a.CardProblem == "" {
 			a.CardProblem = fmt.Sprintf("%s has failed its trial: %v", c.Encoder, err)
+			if c.Encoder == "h264_vaapi" { // before Alder Lake, Intel keeps to a bit rate only with firmware that Linux does not load by default
+				a.CardProblem += ". An Intel card may need the boot option i915.enable_guc=2, or the driver intel-media-va-driver-non-free"
+			}
 		}
 	}
 	p.abilities.Store(&a)
