@@ -11,9 +11,9 @@ RUN mkdir /out/data && cp /etc/ssl/certs/ca-certificates.crt /out/
 ARG APK_URL=
 RUN if [ -n "$APK_URL" ]; then curl -fsSL --max-time 300 -o /out/teleplay.apk "$APK_URL"; elif [ -f bin/teleplay.apk ]; then install -m 0644 bin/teleplay.apk /out/; fi
 
-FROM debian:bookworm-slim AS ffmpeg
+FROM debian:trixie-slim AS ffmpeg
 WORKDIR /src
-RUN apt-get update && apt-get install -y --no-install-recommends ffmpeg va-driver-all libvips-tools
+RUN apt-get update && apt-get install -y --no-install-recommends ffmpeg va-driver-all libvips-tools libheif-plugin-libde265 libheif-plugin-dav1d
 COPY deploy/copy-ffmpeg.sh deploy/
 RUN bash deploy/copy-ffmpeg.sh /out/ffmpeg
 

@@ -9,7 +9,8 @@ out=$1
 export LC_ALL=C
 
 drivers=(/usr/lib/*/dri/{iHD,i965,radeonsi}_drv_video.so)
-heif=(/usr/lib/*/vips-modules-*/vips-heif.so) # the other modules of vips read no photos that a node gives it
+# The other modules of vips read no photos that a node gives it. libheif loads its decoders for HEIC and AVIF as plugins.
+heif=(/usr/lib/*/vips-modules-*/vips-heif.so /usr/lib/*/libheif/plugins/libheif-{libde265,dav1d}.so)
 programs=(/usr/bin/ffmpeg /usr/bin/ffprobe /usr/bin/vips "${drivers[@]}" "${heif[@]}")
 mapfile -t libraries < <(ldd "${programs[@]}" | grep -oP '/\S+(?= \(0x)' | sort -u)
 

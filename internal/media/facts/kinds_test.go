@@ -58,7 +58,7 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 			1) + "-c:s:1 ass -metadata:s:a:1 title=Kommentar -attach DIR/cover.jpg -metadata:s:t mimetype=image/jpeg", 6, true, `"title":"Kommentar"`},
 		{"sounds first.mov", base + "-map 0:a -map 0:a -map 0:v -c copy -timecode 01:00:00:00", 6, true, `"position":2,"tag":"avc1"`},
 		{"bit rates.mkv", base + "-map 0:a -map 0:v -c copy -metadata:s:a BPS-eng=60000 -metadata:s:v BPS=9000", 6, true, `"bitrate":60000}`},
-		{"references.mp4", sound + made + x264 + "-refs 9 -8x8dct 1 -level 5.1 -c:a aac -aac_coder fast -profile:a aac_main",
+		{"references.mp4", sound + made + x264 + "-refs 9 -8x8dct 1 -level 5.1 -b:v 20k -c:a aac -aac_coder fast -profile:a aac_main",
 			6, true, `"profile":"High","level":51,"ref_frames":9,"bitrate":`},
 		{"PCM.mov", sounds + "-c:a:0 pcm_s24le -c:a:1 pcm_f32be -c:a:2 pcm_u8 -c:a:3 pcm_mulaw -c:a:4 pcm_s8", 6, true, `"pcm_mulaw"`},
 		{"PCM and Baseline.mkv", sounds + x264 + "-profile:v baseline -c:a pcm_s24le -c:a:1 pcm_f32le -c:a:2 pcm_u8 -c:a:3 pcm_s16be",
