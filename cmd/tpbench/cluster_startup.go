@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"os"
-	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
@@ -92,21 +91,12 @@ func (c *clusterConfig) withNodes(ctx context.Context, r *nodeRun, others, owner
 // newNode returns an additional node of the cluster, which is not started yet. Its settings name no
 // bots and no storage channel: it receives the helper bots and the channel from the leader.
 func (c *clusterConfig) newNode(first *nodeProcess, number int) (*nodeProcess, error) {
-	node := &nodeProcess{telegram: first.telegram, stderr: &gcTrace{other: first.stderr.other}, program: first.program, accessToken: first.accessToken}
-	node.dataDir = filepath.Join(node.telegram.tempDir, fmt.Sprint("node-", number))
-	if err := os.MkdirAll(node.dataDir, 0o700); err != nil {
+	node, err := newNodeProcess(first.telegram, first.stderr.other, first.program, fmt.Sprint("node-", number))
+	if err != nil {
 		return nil, err
 	}
-	var err error
-	if node.address, err = freeAddress(); err != nil {
-		return nil, err
-	}
-	host, port, _ := net.SplitHostPort(node.address)
-	node.nodeSettings = append(c.nodeSettings(number), "CLUSTER_SEEDS="+net.JoinHostPort("127.0.0.1", c.gossipPort),
-		fmt.Sprintf("TELEGRAM_DC_ADDR=%d=%s", node.telegram.HomeDC, node.telegram.dcAddress),
-		"TELEGRAM_PUBLIC_KEY_FILE="+filepath.Join(node.telegram.tempDir, "telegram.pem"),
-		"FFMPEG_PATH=off", "DATA_DIR="+node.dataDir, "LOG_LEVEL=error", "PRIVATE_BIND=127.0.0.1:0", "SERVER_HOST="+host, "SERVER_PORT="+port)
-	node.nodeSettings = append(node.nodeSettings, c.extraSettings...)
+	node.accessToken = first.accessToken
+	node.nodeSettings = slices.Concat(c.nodeSettings(number), node.nodeSettings, []string{"CLUSTER_SEEDS=127.0.0.1:" + c.gossipPort}, c.extraSettings)
 	return node, nil
 }
 

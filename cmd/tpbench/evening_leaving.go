@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"runtime"
 	"time"
@@ -166,12 +165,7 @@ func leaveAtOnce(ctx context.Context, s *site, f *libraryFile, nextOffset func()
 type busyCommand struct{}
 
 func (busyCommand) Run(ctx context.Context) error {
-	ctx, stop := context.WithCancel(ctx)
-	go func() {
-		io.Copy(io.Discard, os.Stdin)
-		stop()
-	}()
-	for ctx.Err() == nil {
+	for ctx = untilEOF(ctx); ctx.Err() == nil; {
 	}
 	return nil
 }

@@ -28,12 +28,7 @@ type telegramReady struct {
 }
 
 func (c *telegramCommand) Run(ctx context.Context) error {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	go func() {
-		io.Copy(io.Discard, os.Stdin)
-		stop()
-	}()
+	ctx = untilEOF(ctx)
 	s, err := fake.New(fake.Options{Listen: c.Listen + ":0", Advertise: c.Advertise, Control: "127.0.0.1:0", Bots: c.Bots})
 	if err != nil {
 		return err

@@ -65,6 +65,17 @@ func (f programFlag) commit() (string, error) {
 	return commitFrom(info), nil
 }
 
+// newNodeProcess returns a node that is not started yet, with a directory of the given name and the settings that all nodes have.
+func newNodeProcess(tg *fakeTelegram, stderr io.Writer, program, name string) (*nodeProcess, error) {
+	address, err := freeAddress()
+	host, port, _ := net.SplitHostPort(address)
+	dir, key := filepath.Join(tg.tempDir, name), filepath.Join(tg.tempDir, name+".pem")
+	return &nodeProcess{telegram: tg, stderr: &gcTrace{other: stderr}, program: program, dataDir: dir, address: address, nodeSettings: []string{
+		fmt.Sprintf("TELEGRAM_DC_ADDR=%d=%s", tg.HomeDC, tg.dcAddress), "TELEGRAM_PUBLIC_KEY_FILE=" + key,
+		"FFMPEG_PATH=off", "DATA_DIR=" + dir, "LOG_LEVEL=error", "PRIVATE_BIND=127.0.0.1:0", "SERVER_HOST=" + host, "SERVER_PORT=" + port,
+	}}, errors.Join(err, os.MkdirAll(dir, 0o700), os.WriteFile(key, []byte(tg.PEM), 0o600))
+}
+
 // startNode starts a node that uses the fake Telegram tg, and logs a user in. settings are
 // additional settings of the node, each as NAME=VALUE. close ends the node.
 func (f programFlag) startNode(ctx context.Context, tg *fakeTelegram, stderr io.Writer, settings ...string) (*nodeProcess, error) {
@@ -72,29 +83,19 @@ func (f programFlag) startNode(ctx context.Context, tg *fakeTelegram, stderr io.
 	if err != nil {
 		return nil, err
 	}
-	n := &nodeProcess{telegram: tg, stderr: &gcTrace{other: stderr}, program: name, dataDir: filepath.Join(tg.tempDir, "node")}
-	if err := os.Mkdir(n.dataDir, 0o700); err != nil {
-		return nil, err
-	}
-	if n.address, err = freeAddress(); err != nil {
-		return nil, err
-	}
-	key := filepath.Join(tg.tempDir, "telegram.pem")
-	if err := os.WriteFile(key, []byte(tg.PEM), 0o600); err != nil {
+	n, err := newNodeProcess(tg, stderr, name, "node")
+	if err != nil {
 		return nil, err
 	}
 	var helpers []string
 	for _, b := range tg.Bots[1:] {
 		helpers = append(helpers, b.Token)
 	}
-	host, port, _ := net.SplitHostPort(n.address)
-	n.nodeSettings = append([]string{
+	n.nodeSettings = slices.Concat(n.nodeSettings, []string{
 		"TELEGRAM_API_ID=1", "TELEGRAM_API_HASH=fake", fmt.Sprintf("TELEGRAM_STORAGE_CHANNEL_ID=%d", tg.Channels[0].Peer),
 		"TELEGRAM_BOT_TOKEN=" + tg.Bots[0].Token, "TELEGRAM_HELPER_BOT_TOKENS=" + strings.Join(helpers, ","),
-		fmt.Sprintf("TELEGRAM_DC_ADDR=%d=%s", tg.HomeDC, tg.dcAddress), "TELEGRAM_PUBLIC_KEY_FILE=" + key,
-		"JWT_SECRET=" + strings.Repeat("not a secret ", 3), "FFMPEG_PATH=off", "DATA_DIR=" + n.dataDir, "LOG_LEVEL=error", "PRIVATE_BIND=127.0.0.1:0",
-		"SERVER_HOST=" + host, "SERVER_PORT=" + port, "WEB_BASE_URL=http://" + n.address, gcTraceSetting,
-	}, settings...)
+		"JWT_SECRET=" + strings.Repeat("not a secret ", 3), "WEB_BASE_URL=http://" + n.address, gcTraceSetting,
+	}, settings)
 	if err := n.start(ctx); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -47,6 +48,16 @@ func startSelf(stderr io.Writer, args ...string) (*process, error) {
 		return nil, err
 	}
 	return startProcess(stderr, "", nil, self, args...)
+}
+
+// untilEOF returns a context that ends when the standard input of this process is closed.
+func untilEOF(ctx context.Context) context.Context {
+	ctx, stop := context.WithCancel(ctx)
+	go func() {
+		defer stop()
+		io.Copy(io.Discard, os.Stdin)
+	}()
+	return ctx
 }
 
 // stop closes the standard input of the process, which ends it, and waits for the end. After
