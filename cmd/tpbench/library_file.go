@@ -35,10 +35,10 @@ func (t *fakeTelegram) videoMessage(name string, seed uint32, size int64, durati
 // uploadFile sends a synthetic file to the bot, as a user would, and waits until the bot has added
 // the file to the library. The link in the bot's reply contains the file's id.
 func (n *nodeProcess) uploadFile(ctx context.Context, seed uint32, size int64) (*libraryFile, error) {
-	return n.uploadNamedFile(ctx, fmt.Sprintf("%d.bin", seed), seed, size)
+	return n.uploadPost(ctx, n.telegram.fileMessage(fmt.Sprintf("%d.bin", seed), seed, size), seed, size)
 }
 
-func (n *nodeProcess) uploadNamedFile(ctx context.Context, name string, seed uint32, size int64) (*libraryFile, error) {
+func (n *nodeProcess) uploadPost(ctx context.Context, post jsonObject, seed uint32, size int64) (*libraryFile, error) {
 	type message struct {
 		ID      int64  `json:"id"`
 		ReplyTo int64  `json:"reply_to"`
@@ -52,7 +52,7 @@ func (n *nodeProcess) uploadNamedFile(ctx context.Context, name string, seed uin
 		Rev      int64     `json:"rev"`
 	}
 	chat := fmt.Sprintf("/users/%d/chats/%d", n.telegram.Users[0].ID, n.telegram.Bots[0].ID)
-	if err := n.telegram.call(ctx, http.MethodPost, chat+"/messages", n.telegram.fileMessage(name, seed, size), &sent); err != nil {
+	if err := n.telegram.call(ctx, http.MethodPost, chat+"/messages", post, &sent); err != nil {
 		return nil, err
 	}
 	if len(sent.Messages) != 1 {

@@ -15,12 +15,12 @@ import (
 )
 
 // lineCommand is the benchmark of the web app behind a household's line, with real TCP. Each case has its own bottleneck, fake
-// Telegram and nodes, so cases can run side by side. Only the traffic between the nodes and Telegram crosses the bottleneck.
+// Telegram and nodes, so cases can run side by side. Only the traffic to Telegram crosses the bottleneck, or that of a viewer who is away.
 type lineCommand struct {
 	nodeBenchmark
 	Only     []string `help:"Run only these cases, with their baselines. An unknown name lists all." placeholder:"CASE"`
 	Line     []line   `default:"8mbit/250ms,20mbit/60ms" help:"The lines: the downlink's rate and the round trip."`
-	Seeks    int      `default:"5" help:"The number of timed seeks in a case. The case stalls has twice as many."`
+	Seeks    int      `default:"5" help:"The number of timed seeks or starts in a case. The case stalls has twice as many."`
 	Timed    int      `default:"3" help:"How many cases that time seeks run at once."`
 	Untimed  int      `default:"8" help:"How many of the other cases run at once."`
 	Logs     string   `help:"Write the log of each case's nodes into this directory." placeholder:"DIR" type:"path"`
@@ -49,18 +49,22 @@ func (c *lineCommand) homes() (homes []*lineHome, err error) {
 	if min(c.Seeks, c.Timed, c.Untimed) < 1 {
 		return nil, errors.New("--seeks, --timed and --untimed must be at least 1")
 	}
-	var names, baselines []string
+	var names []string
+	needed := map[string][]line{} // by the name of a baseline
 	for _, one := range lineCases() {
 		names = append(names, one.name)
-		if len(c.Only) > 0 && !slices.Contains(c.Only, one.name) && !slices.Contains(baselines, one.name) {
-			continue
-		}
-		baselines = append(baselines, one.baseline)
 		lines := c.Line
-		if one.only != (line{}) {
+		if len(c.Only) > 0 && !slices.Contains(c.Only, one.name) {
+			lines = nil
+		} else if one.only != (line{}) {
 			lines = []line{one.only}
 		}
-		for _, l := range lines {
+		lines = slices.Concat(lines, needed[one.name])
+		for i, l := range lines {
+			if slices.Index(lines, l) < i {
+				continue
+			}
+			needed[one.baseline] = append(needed[one.baseline], l)
 			run, err := c.newRun("line", "")
 			if err != nil {
 				return nil, err
@@ -104,10 +108,9 @@ func (c *lineCommand) measure(ctx context.Context, homes []*lineHome) (*report, 
 		}
 		defer tun.Close()
 		carrying.Go(func() { h.carry(tun) })
-	}
-	film, err := makeLineFilm(ctx, dir)
-	if err != nil {
-		return nil, err
+		if h.film, err = makeLineFilm(ctx, dir, cmp.Or(h.format, "film.mkv")); err != nil {
+			return nil, err
+		}
 	}
 	browser, err := startBrowser(ctx, c.Web, dir)
 	if err != nil {
@@ -115,7 +118,7 @@ func (c *lineCommand) measure(ctx context.Context, homes []*lineHome) (*report, 
 	}
 	defer browser.close()
 	for _, h := range homes {
-		h.film, h.browser = film, browser
+		h.browser = browser
 	}
 	failed := runHomes(ctx, homes, true, c.Timed) + runHomes(ctx, homes, false, c.Untimed)
 	for _, h := range homes {
@@ -172,8 +175,7 @@ func (h *lineHome) compare(homes []*lineHome) {
 		if c.difference {
 			value = own - baseline
 		}
-		h.add("… "+c.measurement, "against the case "+h.baseline, limits[c.limit].unit, value)
-		h.check(c.limit, value)
+		h.judge("… "+c.measurement, "against the case "+h.baseline, c.limit, value)
 	}
 }
 

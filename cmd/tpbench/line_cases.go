@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"net/http"
 	"time"
@@ -23,6 +22,9 @@ type lineCase struct {
 	measure        lineStep
 	timed          bool   // true = it times seeks, so it needs a machine that is not busy
 	released       bool   // true = the nodes run the last release
+	ffmpeg         bool   // true = the nodes can convert
+	away           bool   // true = the bottleneck lies between the node and a viewer, and Telegram is fast
+	format         string // the name of the film for makeLineFilm; "" = the MKV
 	only           line   // the case's own line; zero = those of the command
 	baseline       string // the case with which it is compared
 	compared       []comparison
@@ -37,6 +39,8 @@ type comparison struct {
 // These are the names of measurements that are used again.
 const (
 	toPicture  = "until the picture moves"
+	toStart    = "a start"
+	toResume   = "a resume"
 	stallCount = "stalls"
 	stallTime  = "time in stalls"
 )
@@ -47,8 +51,13 @@ func lineCases() []lineCase {
 		return func(h *lineHome, ctx context.Context) error { return h.beside(ctx, traffic, measure) }
 	}
 	keeping, uploading, downloading := (*lineHome).keeping, (*lineHome).uploading, (*lineHome).downloading
-	slow, fast, busy := line{1, 250 * time.Millisecond}, line{50, 250 * time.Millisecond}, farSeeks("line_busy_seek")
+	slow, fast, busy := line{1, 250 * time.Millisecond}, line{50, 250 * time.Millisecond}, farSeeks("seek", "line_busy_seek")
+	far, weak := line{8, 250 * time.Millisecond}, line{2, 250 * time.Millisecond}
+	starts, ofStarts := (*lineHome).startsFromPage, []comparison{{toStart, "line_start_of_web", false}, {toResume, "line_resume_of_web", false}}
 	return []lineCase{
+		{name: "away", nodes: 1, ffmpeg: true, away: true, only: weak, measure: (*lineHome).viewerAway},
+		{name: "recording", nodes: 1, ffmpeg: true, format: "recording.mp4", only: far, measure: (*lineHome).costOfRecordings},
+		{name: "recording-no-ffmpeg", nodes: 1, format: "recording.mp4", only: far, measure: (*lineHome).costOfRecordings},
 		{name: "stalls", nodes: 1, measure: (*lineHome).stallsAfterSeeks},
 		{name: "flood", nodes: 1, measure: (*lineHome).underCallLimit},
 		{name: "twice", nodes: 1, only: slow, measure: (*lineHome).fetchedTwice},
@@ -63,18 +72,25 @@ func lineCases() []lineCase {
 		})},
 		{name: "upload", nodes: 1, measure: beside(uploading, func(h *lineHome, ctx context.Context) error { return h.useOfFreeLine(ctx, &h.up) })},
 
-		{name: "skips", nodes: 1, timed: true, measure: (*lineHome).quickSkips},
+		{name: "start", nodes: 1, timed: true, only: far, measure: starts, baseline: "start-web", compared: ofStarts},
+		{name: "start-web", timed: true, only: far, measure: starts},
+		{name: "start-mp4", nodes: 1, timed: true, format: "film.mp4", only: far, measure: starts, baseline: "start-mp4-web", compared: ofStarts},
+		{name: "start-mp4-web", timed: true, format: "film.mp4", only: far, measure: starts},
+		{name: "skips", nodes: 1, timed: true, measure: farSeeks("skip", "line_busy_seek")},
 		{name: "second-node", nodes: 2, timed: true, measure: (*lineHome).secondViewer},
 		{name: "second-node-with-bot", nodes: 2, helpers: 1, timed: true, measure: (*lineHome).secondViewer},
 		{name: "second-viewer", nodes: 1, timed: true, measure: (*lineHome).secondViewer},
 		{name: "seek-upload", nodes: 1, timed: true, measure: beside(uploading, busy)},
 		{name: "seek-keep", nodes: 1, timed: true, measure: beside(keeping, busy)},
 		{name: "seek-scan", nodes: 1, timed: true, measure: beside((*lineHome).scanning, busy)},
-		{name: "seek", nodes: 1, timed: true, measure: farSeeks("line_seek"), baseline: "web", compared: []comparison{{toPicture, "line_seek_of_web", false}}},
-		{name: "web", timed: true, measure: (*lineHome).webServer},
-		{name: "fast", nodes: 1, timed: true, only: fast, measure: farSeeks(""), baseline: "fast-released",
+		{name: "seek", nodes: 1, timed: true, measure: farSeeks("seek", "line_seek"), baseline: "web",
+			compared: []comparison{{toPicture, "line_seek_of_web", false}}},
+		{name: "timeline", nodes: 1, timed: true, only: far, measure: farSeeks("timeline", ""), baseline: "web",
+			compared: []comparison{{toPicture, "line_timeline_of_web", false}}},
+		{name: "web", timed: true, measure: farSeeks("seek", "")},
+		{name: "fast", nodes: 1, timed: true, only: fast, measure: farSeeks("seek", ""), baseline: "fast-released",
 			compared: []comparison{{toPicture, "line_fast_seek", false}}},
-		{name: "fast-released", nodes: 1, timed: true, only: fast, released: true, measure: farSeeks("")},
+		{name: "fast-released", nodes: 1, timed: true, only: fast, released: true, measure: farSeeks("seek", "")},
 	}
 }
 
@@ -83,20 +99,15 @@ const (
 	steadyTime   = 30 * time.Second // rates and stalls are measured for so long
 )
 
-// seekTo seeks, waits for the picture, and lets the film play for a while.
+// seekTo seeks to an exact second, waits for the picture, and lets the film play for a while.
 func (v browserViewer) seekTo(ctx context.Context, target float64, play time.Duration) error {
-	if err := v.do(ctx, "seek", jsonObject{"to": target}); err != nil {
-		return err
-	}
-	if _, err := v.picture(ctx); err != nil {
-		return err
-	}
-	return sleep.For(ctx, play)
+	return v.play(ctx, "seek", jsonObject{"to": target}, play)
 }
 
-// timeSeeks times far seeks of a viewer whose film plays. With skips, it times ten quick skips after each, from the last of them.
-// It checks their ratio to the computed limit, unless the name of that check is "".
-func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, check string) error {
+// timeSeeks times far seeks of a viewer whose film plays. The action "seek" is exact, and "timeline" may land on a keyframe.
+// "skip" times ten quick skips after each seek, from the last of them.
+// It checks their ratio to the computed limit of the place that they aim at, unless the name of that check is "".
+func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, action, check string) error {
 	var took, limit, came, queue sample
 	var s seen
 	if err := v.seekTo(ctx, farPlace(0, h.flags.Seeks+1), 0); err != nil { // the first seek also reads the film's index
@@ -105,10 +116,10 @@ func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, c
 	for i := range h.flags.Seeks {
 		var err error
 		target := farPlace(i+1, h.flags.Seeks+1)
-		action, order := "seek", jsonObject{"to": target}
-		if skips { // they begin halfway between the next two keyframes
+		order := jsonObject{"to": target}
+		if action == "skip" { // they begin halfway between the next two keyframes
 			err = v.seekTo(ctx, target, time.Second)
-			action, order, target = "skip", jsonObject{"to": keyframeEvery / 2.0, "group": keyframeEvery}, target+keyframeEvery+10*10
+			order, target = jsonObject{"to": keyframeEvery / 2.0, "group": keyframeEvery}, target+keyframeEvery+10*10
 		} else {
 			err = sleep.For(ctx, betweenSeeks)
 		}
@@ -119,10 +130,10 @@ func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, c
 		if s, err = v.picture(ctx); err != nil {
 			return err
 		}
-		if miss := math.Abs(s.Target - target); (miss > 0.01 && !skips) || miss > 20 {
+		if math.Abs(s.Target-target) > map[string]float64{"seek": 0.01, "timeline": 5, "skip": 20}[action] {
 			return fmt.Errorf("the player went to second %.2f instead of %.2f", s.Target, target)
 		}
-		took, limit = append(took, s.Took), append(limit, seekLimit(h.line, s.Target, len(h.viewers)-1))
+		took, limit = append(took, s.Took), append(limit, seekLimit(h.line, target, len(h.viewers)-1))
 		came, queue = append(came, (h.payload()-before)/1e6), append(queue, ms(delay))
 	}
 	h.add(toPicture, fmt.Sprintf("the limit is %.2f s; each: %.2f", limit.median(), took), "s", took...)
@@ -135,59 +146,30 @@ func (h *lineHome) timeSeeks(ctx context.Context, v browserViewer, skips bool, c
 	return nil
 }
 
-func farSeeks(check string) lineStep {
+func farSeeks(action, check string) lineStep {
 	return func(h *lineHome, ctx context.Context) error {
-		v, err := h.watch(ctx, h.site.nodes[0], 0)
+		v, err := h.watch(ctx, 0, 0)
 		if err != nil {
 			return err
 		}
-		return h.timeSeeks(ctx, v, false, check)
+		return h.timeSeeks(ctx, v, action, check)
 	}
-}
-
-func (h *lineHome) quickSkips(ctx context.Context) error {
-	v, err := h.watch(ctx, h.site.nodes[0], 0)
-	if err != nil {
-		return err
-	}
-	return h.timeSeeks(ctx, v, true, "line_busy_seek")
 }
 
 // secondViewer times seeks at the last node, while another film plays at the first one.
 func (h *lineHome) secondViewer(ctx context.Context) error {
-	first, err := h.watch(ctx, h.site.nodes[0], 1)
+	first, err := h.watch(ctx, 0, 1)
 	if err != nil {
 		return err
 	}
-	second, err := h.watch(ctx, h.site.lastNode(), 0)
+	second, err := h.watch(ctx, h.nodes-1, 0)
 	if err != nil {
 		return err
 	}
-	if err := h.timeSeeks(ctx, second, false, "line_second_viewer"); err != nil {
+	if err := h.timeSeeks(ctx, second, "seek", "line_second_viewer"); err != nil {
 		return err
 	}
 	return h.addStalls(ctx, first, "of the first viewer")
-}
-
-// webServer times seeks of a bare video element, whose film comes from a plain web server behind the line.
-func (h *lineHome) webServer(ctx context.Context) error {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	address, err := h.serveFar(ctx, func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == "/film.mkv" {
-			http.ServeFile(w, r, h.film)
-			return
-		}
-		io.WriteString(w, `<!doctype html><video src="/film.mkv" autoplay></video>`)
-	})
-	if err != nil {
-		return err
-	}
-	v := h.newViewer()
-	if err := v.open(ctx, jsonObject{"url": "http://" + address}); err != nil {
-		return err
-	}
-	return h.timeSeeks(ctx, v, false, "")
 }
 
 func (h *lineHome) addStalls(ctx context.Context, v browserViewer, notes string) error {
@@ -199,7 +181,7 @@ func (h *lineHome) addStalls(ctx context.Context, v browserViewer, notes string)
 
 // playAfterSeeks plays a film for steadyTime after each of n far seeks, and reports its stalls.
 func (h *lineHome) playAfterSeeks(ctx context.Context, n int) error {
-	v, err := h.watch(ctx, h.site.nodes[0], 0)
+	v, err := h.watch(ctx, 0, 0)
 	for i := 0; i < n && err == nil; i++ {
 		err = v.seekTo(ctx, farPlace(i, n), steadyTime)
 	}
@@ -230,18 +212,15 @@ func (h *lineHome) useOfFreeLine(ctx context.Context, d *direction) error {
 		}
 	}
 	share := 100 * float64(d.delivered.Load()-before) / d.rate / time.Since(began).Seconds()
-	h.add("added delay", "the queues of both directions", "ms", delays...)
-	h.add("used", "nothing else uses the line", ofLine, share)
-	h.check("line_added_delay", delays.median())
-	h.check("line_free_share", share)
+	h.judge("added delay", "the queues of both directions", "line_added_delay", delays...)
+	h.judge("used", "nothing else uses the line", "line_free_share", share)
 	return nil
 }
 
 func (h *lineHome) shareOfKeep(ctx context.Context) error {
 	n, err := h.site.fetchedDuring(ctx, func() error { return sleep.For(ctx, 2*steadyTime) })
 	share := 100 * float64(n) / (h.rate() * payloadPart) / (2 * steadyTime).Seconds()
-	h.add("used", "beside one endless download", ofLine, share)
-	h.check("line_rival_share", share)
+	h.judge("used", "beside one endless download", "line_rival_share", share)
 	return err
 }
 
@@ -266,7 +245,7 @@ func (h *lineHome) countingCalls(ctx context.Context, during func() error) error
 }
 
 func (h *lineHome) steadyPlaying(ctx context.Context) error {
-	if _, err := h.watch(ctx, h.site.nodes[0], 0); err != nil {
+	if _, err := h.watch(ctx, 0, 0); err != nil {
 		return err
 	}
 	if err := sleep.For(ctx, 10*time.Second); err != nil {
@@ -281,10 +260,10 @@ func (h *lineHome) underCallLimit(ctx context.Context) error {
 	if err := h.site.telegram.call(ctx, http.MethodPatch, "/limits", jsonObject{"get_file": jsonObject{"account": jsonObject{"calls": 20}}}, nil); err != nil {
 		return err
 	}
-	v, err := h.watch(ctx, h.site.nodes[0], 0)
+	v, err := h.watch(ctx, 0, 0)
 	for film := 0; film < filmsOfHome && err == nil; film++ {
 		if film > 0 {
-			err = v.open(ctx, jsonObject{"url": h.filmPage(h.site.nodes[0], film)})
+			err = v.play(ctx, "open", jsonObject{"url": h.filmPage(h.site.nodes[0].address, film)}, 0)
 		}
 		for i := 0; i < seeks && err == nil; i++ {
 			err = v.seekTo(ctx, farPlace(i, seeks), play)
@@ -295,17 +274,15 @@ func (h *lineHome) underCallLimit(ctx context.Context) error {
 	}
 	s, err1 := v.picture(ctx)
 	stats, err2 := h.site.telegram.stats(ctx)
-	floods := float64(stats.Totals.Floods)
-	h.add("flood waits", fmt.Sprintf("%d starts and %d seeks, at most 20 calls a second", filmsOfHome, filmsOfHome*seeks), "waits", floods)
-	h.add("errors of the player", fmt.Sprintf("%.20q", s.Errors[:min(3, len(s.Errors))]), "errors", float64(len(s.Errors)))
-	h.check("line_flood_waits", floods)
-	h.check("line_player_errors", float64(len(s.Errors)))
+	notes := fmt.Sprintf("%d starts and %d seeks, at most 20 calls a second", filmsOfHome, filmsOfHome*seeks)
+	h.judge("flood waits", notes, "line_flood_waits", float64(stats.Totals.Floods))
+	h.judge("errors of the player", fmt.Sprintf("%.20q", s.Errors[:min(3, len(s.Errors))]), "line_player_errors", float64(len(s.Errors)))
 	return errors.Join(err1, err2)
 }
 
 // fetchedTwice starts a film that is too fast for the line, seeks twice, and counts the bytes that Telegram has sent more than once.
 func (h *lineHome) fetchedTwice(ctx context.Context) error {
-	v, err := h.watch(ctx, h.site.lastNode(), 0)
+	v, err := h.watch(ctx, h.nodes-1, 0)
 	for i := 0; i < 2 && err == nil; i++ {
 		err = v.seekTo(ctx, farPlace(i, 2), betweenSeeks)
 	}
@@ -320,7 +297,6 @@ func (h *lineHome) fetchedTwice(ctx context.Context) error {
 		}
 	}
 	twice := 100 * float64(all-len(different)) / float64(all)
-	h.add("fetched twice", fmt.Sprintf("of %.1f MB, for a start and two seeks", inMB(int64(all)<<10)), "% of the bytes", twice)
-	h.check("line_fetched_twice", twice)
+	h.judge("fetched twice", fmt.Sprintf("of %.1f MB, for a start and two seeks", inMB(int64(all)<<10)), "line_fetched_twice", twice)
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -11,20 +12,29 @@ import (
 
 // These describe the film of the benchmark line. Times are in seconds.
 const (
-	lineFilmLength = 45 * 60
-	lineFilmRate   = 3e6 / 8 // bytes a second
-	keyframeEvery  = 5
-	playsAfter     = 0.5 // a player needs so much of the film after a seek's target
+	lineFilmLength  = 45 * 60
+	recordingLength = 800
+	lineFilmRate    = 3e6 / 8 // bytes a second
+	keyframeEvery   = 5
+	playsAfter      = 0.5 // a player needs so much of the film after a seek's target
 )
 
-// makeLineFilm writes an MKV into dir: one minute of small pictures, padded to a constant rate, and repeated.
-func makeLineFilm(ctx context.Context, dir string) (string, error) {
+// makeLineFilm writes a film into dir, unless it is there: one minute of small pictures, padded to a constant rate, and repeated.
+// film.mp4 has its index last, and recording.mp4 is a fragmented MP4 of 300 MB.
+func makeLineFilm(ctx context.Context, dir, name string) (string, error) {
+	length := fmt.Sprint("-t ", lineFilmLength)
+	if name == "recording.mp4" {
+		length = fmt.Sprint("-movflags frag_keyframe+empty_moov+delay_moov -t ", recordingLength)
+	}
 	for _, args := range []string{
 		fmt.Sprintf("-f lavfi -i testsrc2=s=160x90:r=24:d=60 -c:v libx264 -preset ultrafast -g %d -b:v 2960k -maxrate 2960k -bufsize 250k "+
 			"-x264-params nal-hrd=cbr:scenecut=0 minute.mp4", 24*keyframeEvery),
 		"-f lavfi -i sine=r=48000:d=64 -b:a 32k minute.m4a",
-		fmt.Sprintf("-stream_loop -1 -i minute.mp4 -stream_loop -1 -i minute.m4a -map 0:v -map 1 -c copy -t %d film.mkv", lineFilmLength),
+		fmt.Sprintf("-stream_loop -1 -i minute.mp4 -stream_loop -1 -i minute.m4a -map 0:v -map 1 -c copy %s %s", length, name),
 	} {
+		if _, err := os.Stat(filepath.Join(dir, args[strings.LastIndexByte(args, ' ')+1:])); err == nil {
+			continue
+		}
 		cmd := exec.CommandContext(ctx, "ffmpeg", strings.Fields("-v error "+args)...)
 		cmd.Dir = dir
 		if out, err := cmd.CombinedOutput(); err != nil {
@@ -32,8 +42,7 @@ func makeLineFilm(ctx context.Context, dir string) (string, error) {
 		}
 	}
 	// Otherwise the disk would write the film during the first cases, and the nodes' commits would wait for that.
-	path := filepath.Join(dir, "film.mkv")
-	return path, dropFileCache(dir)
+	return filepath.Join(dir, name), dropFileCache(dir)
 }
 
 // farPlace returns the target of seek number i of n, halfway between two keyframes. The seeks go backwards through the film,

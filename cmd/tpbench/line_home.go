@@ -26,15 +26,34 @@ type lineHome struct {
 	film    string // path
 
 	site    *site
-	films   []int // ids in the library; all have the bytes of film
+	films   []lineFilm // all have the bytes of film
+	web     string     // the address of the web server in a home without nodes
 	viewers []browserViewer
 	figures map[string]sample // the measurements by their names
 }
 
-// run starts the case's nodes, if it has any, attaches its films, and measures.
+// lineFilm is a file in the library.
+type lineFilm struct {
+	ID   int
+	Work struct{ ID int }
+}
+
+// run starts the case's web server, or its nodes with their attached films, and measures.
 func (h *lineHome) run(ctx context.Context) (err error) {
-	if h.nodes > 0 {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	if h.nodes == 0 {
+		if h.web, err = h.serveFar(ctx, h.serveFilm); err != nil {
+			return err
+		}
+	} else {
 		flags, options := h.flags.nodeBenchmark, siteOptions{nodes: h.nodes, helpers: h.helpers, bottleneck: h.bottleneck}
+		if h.ffmpeg {
+			flags.Set = append([]string{"FFMPEG_PATH=", "PATH=" + os.Getenv("PATH")}, flags.Set...)
+		}
+		if h.away { // the addresses are only those of the benchmark's network namespace
+			options.bottleneck, flags.Set = nil, append([]string{"SERVER_HOST=0.0.0.0"}, flags.Set...)
+		}
 		if h.released {
 			flags.Program, flags.Set = h.flags.Release, nil
 		}
@@ -56,31 +75,45 @@ func (h *lineHome) run(ctx context.Context) (err error) {
 	}
 	defer func() {
 		for _, v := range h.viewers {
-			err = errors.Join(err, v.do(context.WithoutCancel(ctx), "close", jsonObject{}))
+			err = errors.Join(err, v.leave(context.WithoutCancel(ctx)))
 		}
 	}()
 	return h.measure(h, ctx)
 }
 
+// serveFilm is a plain web server. Its page has a bare video element, and a link that plays the film from the page's "#t=SECOND".
+func (h *lineHome) serveFilm(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path == "/film" {
+		http.ServeFile(w, r, h.film)
+		return
+	}
+	io.WriteString(w, `<!doctype html><a href="/watch/" onclick="film.src = '/film' + location.hash; return false">Play</a><video id="film" autoplay></video>`)
+}
+
 // filmsOfHome is how many films a home has: one for each start of the case flood.
 const filmsOfHome = 10
+
+// withFilm gives a post the bytes of the home's film.
+func (h *lineHome) withFilm(post jsonObject) jsonObject {
+	media := post["media"].(jsonObject)
+	media["source"] = jsonObject{"path": h.film}
+	if filepath.Ext(h.film) == ".mp4" {
+		media["mime_type"] = "video/mp4"
+	}
+	return post
+}
 
 func (h *lineHome) attachFilms(ctx context.Context) error {
 	var posts []jsonObject
 	for i := range filmsOfHome {
-		post := h.site.telegram.videoMessage(fmt.Sprintf("Film %c.mkv", 'A'+i), 0, 0, lineFilmLength*time.Second)
-		post["media"].(jsonObject)["source"] = jsonObject{"path": h.film}
-		posts = append(posts, post)
+		name := fmt.Sprintf("Film %c (2001)%s", 'A'+i, filepath.Ext(h.film))
+		posts = append(posts, h.withFilm(h.site.telegram.videoMessage(name, 0, 0, lineFilmLength*time.Second)))
 	}
 	folder, err := h.site.nodes[0].attachChannel(ctx, posts...)
 	if err != nil {
 		return err
 	}
-	var list struct{ Files []struct{ ID int } }
-	err = h.site.nodes[0].call(ctx, http.MethodGet, fmt.Sprint("/api/files?folder_id=", folder), nil, &list)
-	for _, f := range list.Files {
-		h.films = append(h.films, f.ID)
-	}
+	err = h.site.nodes[0].call(ctx, http.MethodGet, fmt.Sprint("/api/files?folder_id=", folder), nil, &struct{ Files *[]lineFilm }{&h.films})
 	if err == nil && len(h.films) != filmsOfHome {
 		err = fmt.Errorf("the library lists %d of %d attached films", len(h.films), filmsOfHome)
 	}
@@ -97,24 +130,35 @@ func (h *lineHome) check(limit string, value float64) {
 	h.checkLimit(fmt.Sprint(limit, " ", h.line, " ", h.name), value)
 }
 
-func (h *lineHome) newViewer() browserViewer {
-	v := h.browser.newViewer()
-	h.viewers = append(h.viewers, v)
-	return v
+// judge reports a measurement, and checks its median.
+func (h *lineHome) judge(name, notes, limit string, values ...float64) {
+	h.add(name, notes, limits[limit].unit, values...)
+	h.check(limit, sample(values).median())
 }
 
-func (h *lineHome) filmPage(node *nodeProcess, film int) string {
-	return fmt.Sprintf("http://%s/watch/%d", node.address, h.films[film])
+func (h *lineHome) filmPage(address string, film int) string {
+	return fmt.Sprintf("http://%s/watch/%d", address, h.films[film].ID)
 }
 
-// watch logs a new viewer in, and plays one of the films in a node's web app.
-func (h *lineHome) watch(ctx context.Context, node *nodeProcess, film int) (browserViewer, error) {
-	v := h.newViewer()
-	key, err := h.site.telegram.loginKey(ctx)
-	if err != nil {
-		return v, err
+// watch plays one of the films for a new viewer: in the web app of a node, by its number, or from the web server.
+func (h *lineHome) watch(ctx context.Context, node, film int) (browserViewer, error) {
+	if h.nodes == 0 {
+		return h.visit(ctx, jsonObject{"url": "http://" + h.web, "rest": 0})
 	}
-	return v, v.open(ctx, jsonObject{"url": h.filmPage(node, film), "leader": "http://" + h.site.nodes[0].address, "key": key})
+	return h.visit(ctx, jsonObject{"url": h.filmPage(h.site.nodes[node].address, film)})
+}
+
+// visit logs a new viewer in, if the home has nodes, opens a page, and waits for the picture.
+func (h *lineHome) visit(ctx context.Context, order jsonObject) (v browserViewer, err error) {
+	v = h.browser.newViewer()
+	h.viewers = append(h.viewers, v)
+	if h.nodes > 0 {
+		order["leader"] = h.site.nodes[0].address
+		if order["key"], err = h.site.telegram.loginKey(ctx); err != nil {
+			return v, err
+		}
+	}
+	return v, v.play(ctx, "open", order, 0)
 }
 
 // serveFar starts a web server behind the line, and returns its address as the home sees it. It ends with ctx.
@@ -155,7 +199,7 @@ func (h *lineHome) beside(ctx context.Context, traffic, measure lineStep) error 
 
 // keeping keeps the last film at home.
 func (h *lineHome) keeping(ctx context.Context) error {
-	film := h.films[filmsOfHome-1]
+	film := h.films[filmsOfHome-1].ID
 	if err := h.site.nodes[0].call(ctx, http.MethodPost, "/api/keeps", jsonObject{"file_id": film}, nil); err != nil {
 		return err
 	}

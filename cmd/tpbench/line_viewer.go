@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"sync/atomic"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // pictureTimeout limits the wait for a picture. A seek on a line of 1 Mbit/s can take half a minute.
@@ -69,8 +71,8 @@ func (b *browser) newViewer() browserViewer {
 
 // seen is what a viewer has seen; web/e2e/line/watcher.ts describes the fields. Errors are those of all pages of the viewer.
 type seen struct {
-	Took, Target, Stalls, Stalled float64
-	Errors                        []string
+	Took, Target, Stalls, Stalled, Position float64
+	Errors, Steps                           []string
 }
 
 // do orders an action of web/e2e/line/viewers.driver.ts.
@@ -90,11 +92,16 @@ func (v browserViewer) picture(ctx context.Context) (s seen, err error) {
 	return s, err
 }
 
-// open opens a page that plays a film, and waits for its picture.
-func (v browserViewer) open(ctx context.Context, order jsonObject) error {
-	if err := v.do(ctx, "open", order); err != nil {
+// play orders an action that starts a film or seeks in it, waits for the picture, and lets the film play for a while.
+func (v browserViewer) play(ctx context.Context, action string, order jsonObject, play time.Duration) error {
+	if err := v.do(ctx, action, order); err != nil {
 		return err
 	}
-	_, err := v.picture(ctx)
-	return err
+	if _, err := v.picture(ctx); err != nil {
+		return err
+	}
+	return sleep.For(ctx, play)
 }
+
+// leave closes the viewer's page, which then uses the line no more.
+func (v browserViewer) leave(ctx context.Context) error { return v.do(ctx, "close", jsonObject{}) }

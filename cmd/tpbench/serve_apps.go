@@ -11,7 +11,7 @@ import (
 func (r *serveRun) otherApps(ctx context.Context) error {
 	return r.withNode(ctx, r.flags.programFlag, []string{"JELLYFIN_APPS=on"}, func(node *nodeRun) error {
 		const name = "Tide.mp4"
-		f, err := node.uploadNamedFile(ctx, name, r.seed, filmSize)
+		f, err := node.uploadPost(ctx, node.telegram.fileMessage(name, r.seed, filmSize), r.seed, filmSize)
 		if err != nil {
 			return err
 		}

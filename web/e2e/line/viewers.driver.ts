@@ -6,10 +6,12 @@ import { installWatcher } from './watcher'
 
 /** The body of a request from cmd/tpbench/line_viewer.go. */
 interface Order {
-  /** The page to open, and the node and the key of a login link, if the page needs a login. */
+  /** The page to open, and the leader's address and the key of a login link, if the page needs a login. */
   url: string
   leader?: string
   key?: string
+  /** Given: the viewer presses Play after so many seconds on the page. */
+  rest?: number
   /** The second to seek to. For skips, the second within a group of pictures at which they begin. */
   to: number
   group: number
@@ -38,21 +40,37 @@ async function newViewer(browser: Browser) {
 }
 
 const actions: Partial<Record<string, (page: Page, order: Order) => Promise<unknown>>> = {
-  async open(page, { url, leader, key }) {
-    if (leader !== undefined)
-      await page.request.post(`${leader}/api/auth/web-link`, {
+  async open(page, { url, leader, key, rest }) {
+    if (leader !== undefined) {
+      // A cookie belongs to a host, whatever its port is.
+      const origin = `http://${leader.replace(/.*:/, `${new URL(url).hostname}:`)}`
+      await page.request.post(`${origin}/api/auth/web-link`, {
         data: { key },
-        headers: { Origin: leader },
+        headers: { Origin: origin },
         failOnStatusCode: true,
       })
+    }
     await page.goto(url, { waitUntil: 'commit' })
+    if (rest === undefined) return
+    await page
+      .locator('a[href^="/watch/"]')
+      .first()
+      .evaluate(async (play: HTMLElement, rest) => {
+        await new Promise((resolve) => setTimeout(resolve, 1000 * rest))
+        watcher.begin()
+        play.click()
+      }, rest)
   },
+  // This seek is exact. One on the timeline may land on a keyframe.
   seek: (page, { to }) =>
     page.locator('video').evaluate((film: HTMLVideoElement, to) => {
       watcher.begin()
-      const bar = document.querySelector<HTMLInputElement>('[aria-label=Seek]')
-      if (bar) Object.assign(bar, { value: String(to) }).dispatchEvent(new Event('change'))
-      else film.currentTime = to
+      film.currentTime = to
+    }, to),
+  timeline: (page, { to }) =>
+    page.locator('[aria-label=Seek]').evaluate((bar: HTMLInputElement, to) => {
+      watcher.begin()
+      Object.assign(bar, { value: String(to) }).dispatchEvent(new Event('change'))
     }, to),
   // The page presses the key itself, so that a busy driver does not change the pauses.
   skip: (page, { to, group }) =>

@@ -7,6 +7,10 @@ export interface Seen {
   /** How often and how long the picture stood, apart from starts and seeks. */
   stalls: number
   stalled: number
+  /** The second that the film has reached. */
+  position: number
+  /** The steps by which the web app has played it, such as "direct". */
+  steps: string[]
 }
 
 export interface Watcher {
@@ -22,7 +26,7 @@ declare global {
 
 /** Runs in the page before its own scripts, and watches its video element. */
 export function installWatcher(): void {
-  const seen: Seen = { took: 0, target: 0, stalls: 0, stalled: 0 }
+  const seen: Seen = { took: 0, target: 0, stalls: 0, stalled: 0, position: 0, steps: [] }
   let began = 0
   let standsSince: number | undefined
   let onMove: () => void = () => undefined
@@ -60,11 +64,35 @@ export function installWatcher(): void {
   }
   on('loadstart', awaitPicture)
   on('seeking', awaitPicture)
-  on('playing', endStall)
-  on('waiting', () => {
+
+  const beginStall = () => {
     if (seen.took === 0 || standsSince !== undefined) return
     seen.stalls++
     standsSince = now()
+  }
+  // A change of the quality empties the element. That is one stall until the picture moves again,
+  // however often the element waits and plays meanwhile.
+  let reloads = false
+  on('emptied', (film) => {
+    beginStall()
+    if (reloads || seen.took === 0) return
+    reloads = true
+    let last = NaN
+    const shown: VideoFrameRequestCallback = (_, { mediaTime }) => {
+      reloads = film.seeking || !(mediaTime > last && mediaTime < last + 1)
+      last = mediaTime
+      if (reloads) film.requestVideoFrameCallback(shown)
+      else endStall()
+    }
+    film.requestVideoFrameCallback(shown)
+  })
+  on('waiting', beginStall)
+  on('playing', () => {
+    if (!reloads) endStall()
+  })
+  on('timeupdate', ({ currentTime, dataset: { step } }) => {
+    seen.position = currentTime || seen.position
+    if (step && !seen.steps.includes(step)) seen.steps.push(step)
   })
 
   globalThis.watcher = {
