@@ -15,7 +15,7 @@ const proxy = { '^/(api|app|dav|jellyfin|stremio)\\b': { target: node, ws: true 
 
 const withPage = [
   'src/lib/{events,http}.test.ts',
-  'src/features/player/api/{ticket,converted}.test.ts',
+  'src/features/player/api/{ticket,converted,try-rate}.test.ts',
 ]
 // In the pool vmThreads, a test cannot replace `location`.
 const withOwnLocation = ['src/app/{use-fresh-page,language-change,reload-when-back}.test.tsx']

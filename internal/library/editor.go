@@ -1,7 +1,6 @@
 package library
 
 import (
-	"cmp"
 	"context"
 	"strconv"
 
@@ -119,10 +118,10 @@ func (e *Editor) KeepAlive(ctx context.Context, site string, file int32, u telep
 func (e *Editor) lookKey() lookKey { return lookKey{e.viewer.Session, e.viewer.Watcher()} }
 
 func (e *Editor) watched(site string, file int32, u teleplay.ProgressUpdate) {
-	if u.IsLate(e.library.o.Now()) { // nobody plays there now, so nothing is fetched ahead
+	if u.OtherVersion || u.IsLate(e.library.o.Now()) { // nobody plays there now, so nothing is fetched ahead
 		return
 	}
-	e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.viewer.User.ID, File: cmp.Or(u.Source, file)}, u)
+	e.library.o.Watched(site, keep.Viewer{Client: strconv.Itoa(int(e.viewer.Session)), User: e.viewer.User.ID, File: file}, u)
 }
 
 // The following methods are those of Catalog, for this viewer.

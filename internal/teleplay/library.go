@@ -253,7 +253,8 @@ type ProgressUpdate struct {
 	Completed *bool     // whether the file was watched to its end; nil = the player did not report it
 	At        time.Time // when the player was at the reported position in the file; zero = now
 	Synced    bool      // At is by the node's clock. Otherwise an old time may only come from a slow clock.
-	Source    int32     // the smaller version that plays in the file's place; 0 = the file itself
+
+	OtherVersion bool // a smaller version plays in the file's place
 }
 
 // IsLate reports whether the report is known to have waited, for example for the end of an outage.

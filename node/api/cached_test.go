@@ -55,16 +55,11 @@ func TestKeepAliveCountsAsAViewerAndSavesNothing(t *testing.T) {
 	}
 }
 
-func TestTheSiteFetchesAheadInTheSmallerVersionThatPlays(t *testing.T) {
-	files := make(chan int32, 1)
+func TestNothingIsFetchedAheadWhileAnotherVersionPlays(t *testing.T) {
 	srv := newTestServer(t, func(o *apitest.Options) {
-		o.Watched = func(_ string, v keep.Viewer, _ teleplay.ProgressUpdate) { files <- v.File }
+		o.Watched = func(string, keep.Viewer, teleplay.ProgressUpdate) { t.Error("the report counts as a sign of a viewer") }
 	})
-	film, smaller := srv.Add(srv.Ada, teleplay.File{Size: 900, Duration: 600}), srv.Add(srv.Ada, teleplay.File{Size: 100, Duration: 600})
-	token, path := srv.Login(srv.Ada).AccessToken, "/api/files/"+apitest.Itoa(film.ID)+"/progress"
-	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: path, Token: token, Body: map[string]any{"position": 120, "source_id": smaller.ID}})
+	token, path := srv.Login(srv.Ada).AccessToken, "/api/files/"+apitest.Itoa(srv.Add(srv.Ada, teleplay.File{Size: 900, Duration: 600}).ID)+"/progress"
+	srv.WantStatus(200, apitest.Call{Method: "PUT", Path: path, Token: token, Body: map[string]any{"position": 120, "other_version": true}})
 	srv.WantFields(token, path, "position", "120")
-	if got := <-files; got != smaller.ID {
-		t.Errorf("the site fetches ahead in file %d, want %d", got, smaller.ID)
-	}
 }

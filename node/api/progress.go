@@ -33,7 +33,7 @@ type progressBody struct {
 	At        *string  `json:"at"`          // when the player was at this position, in the format of RFC 3339; nil = now
 	Synced    bool     `json:"server_time"` // true = At is by the node's clock
 	Viewer    *string  `json:"viewer"`      // who has watched: "7" is a person, and "7/12" one of their profiles; nil = the login's viewer
-	Source    int32    `json:"source_id"`
+	Other     bool     `json:"other_version"`
 }
 
 // saveProgress handles PUT and POST /api/files/{id}/progress: it saves how far the user has watched
@@ -70,7 +70,7 @@ func (progressRoutes) storeProgress(ctx context.Context, q *request, id int32, i
 	if in.Viewer != nil && *in.Viewer != viewer { // another tab of the browser has switched the profile
 		return teleplay.ErrDenied
 	}
-	u := teleplay.ProgressUpdate{Position: max(0, *in.Position), Completed: in.Completed, Synced: in.Synced, Source: in.Source}
+	u := teleplay.ProgressUpdate{Position: max(0, *in.Position), Completed: in.Completed, Synced: in.Synced, OtherVersion: in.Other}
 	if in.Duration != nil {
 		u.Duration = max(0, *in.Duration)
 	}

@@ -65,7 +65,7 @@ export function watch(page: Page, address: string): string[] {
 /** Keeps the keyframes from the player. Where a seek lands would otherwise depend on how fast the cache has filled. */
 export async function seeksExactly(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    const { fetch } = window
+    const fetch = window.fetch.bind(window)
     window.fetch = (asked, init) =>
       typeof asked === 'string' && asked.endsWith('/keyframes')
         ? Promise.resolve(Response.json({ times: [], offsets: [] }))

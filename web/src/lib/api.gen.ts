@@ -2397,8 +2397,8 @@ export interface Schemas {
     completed?: boolean | null
     /** True: nothing is saved. The report only says that the player is open at this position, so that the site continues to fetch ahead. */
     keepalive?: boolean
-    /** The smaller version that plays in this file's place because a line is slow. The site fetches ahead in that one, and it does not count as the viewer's choice. */
-    source_id?: number
+    /** True: a smaller version plays in this file's place because a line is slow, so the site fetches nothing ahead in this file. */
+    other_version?: boolean
     /** Who has watched: the ID of the user, and for a profile a slash and its ID. If the login now has another viewer, the answer is 403. */
     viewer?: string
     /** Time of the position on the client. The server ignores a position that is older than the last saved one. */

@@ -183,8 +183,6 @@ export const slowTexts = {
     'This film is at home, but it reaches this device too slowly. A cable or better Wi-Fi may help.',
   ),
   converted: t('This film is converted too slowly, or reaches this device too slowly.'),
-  steppedDown: t('The connection is slow, so the film plays in a lower quality.'),
-  steppedUp: t('The connection is better, so the quality goes up.'),
   lower: t('Lower the quality'),
   smaller: t('Play a smaller version'),
   // Translators: {time} is like 2:30.

@@ -1,12 +1,9 @@
 import { isSignedOut, isTransient, restOf, unreachable } from '@/lib/api-error'
-import { call, read, readPieces } from '@/lib/http'
+import { call, read } from '@/lib/http'
 import { nodes } from '@/lib/nodes'
 import { pause, retryPause } from '@/lib/pause'
 import { search } from '@/lib/request'
 import { isConverterSlow, troubleOf } from '../core/recovery'
-
-/** In seconds: a longer pause within an answer is an outage, and says nothing about the line's rate. */
-const LONGEST_PAUSE = 2
 
 /** The requests of one player for the converted versions of a film. */
 export class Converted {
@@ -14,8 +11,8 @@ export class Converted {
   ticket?: string
   /** The node that made the last answer. */
   converter?: string
-  /** What all answers have brought, and for how long they were arriving. A node sends only finished segments. */
-  readonly received = { bits: 0, seconds: 0 }
+  /** Called with each answer, before its bytes are read. */
+  onAnswer?: (response: Response) => void
 
   private readonly viewer = crypto.getRandomValues(new Uint32Array(2)).join('-')
   /** The requests that somebody waits for, each with its last failure. */
@@ -86,19 +83,9 @@ export class Converted {
       return ask()
     })
     this.converter = response.headers.get('Converted-By') ?? this.converter
-    this.measure(response.clone()).catch(() => undefined)
+    this.onAnswer?.(response)
     return response.arrayBuffer().catch(() => {
       throw unreachable()
-    })
-  }
-
-  private measure(response: Response): Promise<void> {
-    let last = performance.now()
-    return readPieces(response, ({ length }) => {
-      const seconds = (performance.now() - last) / 1_000
-      last = performance.now()
-      this.received.bits += 8 * length
-      if (seconds < LONGEST_PAUSE) this.received.seconds += seconds
     })
   }
 

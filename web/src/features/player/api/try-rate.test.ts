@@ -1,7 +1,7 @@
 import { http, HttpResponse } from 'msw'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { failure, server } from '@/testing/server'
-import { tryRate } from './try-rate'
+import { Arrivals, tryRate } from './try-rate'
 
 const ranges = [
   { start: 0, end: 100 },
@@ -30,4 +30,17 @@ test('a trial that fails, or that has no cached bytes, finds no rate', async () 
   server.use(http.get('/api/stream/1', () => failure(410, 'file_missing')))
   expect(await tryRate('/api/stream/1', supply, 8_000)).toBe(0)
   expect(await tryRate('/api/stream/1', { ...supply, ranges: [] }, 8_000)).toBe(0)
+})
+
+test('the time of an answer counts while it arrives, but an outage does not', async () => {
+  const arrivals = new Arrivals()
+  const { readable, writable } = new TransformStream<Uint8Array>()
+  const writer = writable.getWriter()
+  arrivals.count(new Response(readable))
+  for (const [n, ms] of [500, 30_000, 250].entries()) {
+    vi.advanceTimersByTime(ms)
+    await writer.write(new Uint8Array(100))
+    while (arrivals.bits === 800 * n) await new Promise(setImmediate)
+  }
+  expect([arrivals.bits, arrivals.seconds]).toEqual([2_400, 0.75])
 })

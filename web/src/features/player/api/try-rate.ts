@@ -1,6 +1,25 @@
 import { readPieces, request } from '@/lib/http'
 import type { Supply } from '../core/supply'
 
+/** In seconds: a longer pause within an answer is an outage, and says nothing about the line's rate. */
+const LONGEST_PAUSE = 2
+
+/** Counts what some answers bring, and for how long they are arriving. A node sends only finished segments. */
+export class Arrivals {
+  bits = 0
+  seconds = 0
+
+  readonly count = (response: Response): void => {
+    let last = performance.now()
+    readPieces(response.clone(), ({ length }) => {
+      const seconds = (performance.now() - last) / 1_000
+      last = performance.now()
+      this.bits += 8 * length
+      if (seconds < LONGEST_PAUSE) this.seconds += seconds
+    }).catch(() => undefined)
+  }
+}
+
 /** In ms: a trial takes the line from the film for at most so long. */
 const TRIAL = 2_000
 

@@ -10,7 +10,7 @@ import '../engine/automatic'
 import { remembered } from '../engine/ladder'
 import { player } from '../engine/player'
 
-vi.mock('../api/try-rate')
+vi.mock('../api/try-rate', { spy: true })
 
 const DOWN = 'The connection is slow, so the film plays in a lower quality.'
 const UP = 'The connection is better, so the quality goes up.'
@@ -164,8 +164,8 @@ test.each([
   begins()
   await runs(3, 1)
   pause()
-  await until(() => saved.at(-1)?.source_id)
-  expect(saved.at(-1)).toMatchObject({ position: expect.closeTo(7) as number, source_id: 3 })
+  await until(() => saved.at(-1)?.other_version)
+  expect(saved.at(-1)).toMatchObject({ position: expect.closeTo(7) as number })
   expect(new Set(ids)).toEqual(new Set(['/api/files/1/progress']))
   expect(router.state.location.pathname).toBe('/watch/1')
 

@@ -1,9 +1,11 @@
 import { toast } from '@/components/ui/toast'
 import type { MediaFile } from '@/lib/media-file'
-import { preferences } from '@/lib/preferences'
+import { nodes } from '@/lib/nodes'
+import { prefer, preferences } from '@/lib/preferences'
+import { automaticTexts as texts } from '@/lib/texts/automatic'
 import { slowTexts } from '@/lib/texts/player'
-import { rememberedRate, rememberRate } from '../api/line-rate'
-import { tryRate } from '../api/try-rate'
+import { rememberedRate } from '../api/line-rate'
+import { Arrivals, tryRate } from '../api/try-rate'
 import {
   AMPLE,
   fitting,
@@ -27,6 +29,10 @@ import { readingOf } from './reading'
 /** A film that has stepped down checks its lines every so many seconds of playing. */
 const CHECK_EVERY = 30
 
+function rememberRate(rate: number): void {
+  prefer({ slowLine: rate < Infinity ? { rate, node: nodes.here, at: Date.now() } : undefined })
+}
+
 /** Fits a film that has just been opened to the remembered line, and then follows the lines until it is left. */
 export async function adapt(film: Film): Promise<void> {
   const loaded = player.current.get()
@@ -36,6 +42,7 @@ export async function adapt(film: Film): Promise<void> {
 /** The quality "Automatic". It outlives the changes of version that it makes. Rates are in bits a second. */
 class Automatic {
   private readonly meter = new RateMeter()
+  private readonly arrivals = new Arrivals()
   private readonly patience = new Patience()
   /** The rates of the viewer's line and of that to Telegram, if they have been too low. */
   private line = rememberedRate()
@@ -158,7 +165,7 @@ class Automatic {
     const { rate } = this.meter
     if (rate === undefined || !runsOut(state, rate, now.bitrate)) {
       if (!state.waiting && ++this.played % CHECK_EVERY === 0) await this.check()
-    } else if (loaded.engine.received || nodesAreAhead(loaded.film.keyframes, state, rate)) {
+    } else if (loaded.engine.segments || nodesAreAhead(loaded.film.keyframes, state, rate)) {
       rememberRate((this.line = rate))
       await this.fit()
     } else if (state.supply && isLineTooSlow(state.supply, state)) await this.relieveTelegram()
@@ -170,12 +177,14 @@ class Automatic {
     const loads = step === 'here' && (waiting || media.networkState === media.NETWORK_LOADING)
     const isDirect = player.film.get().step?.version === null
     const bits = (readingOf(media).buffered ?? 0) * bitrate
-    const total =
-      engine.received ?? (isDirect && loads && { bits, seconds: performance.now() / 1e3 })
+    if (engine.segments) engine.segments.onAnswer = this.arrivals.count
+    const total = engine.segments
+      ? this.arrivals
+      : isDirect && loads && { bits, seconds: performance.now() / 1e3 }
     if (total && this.last?.from === from)
       this.meter.add(total.bits - this.last.bits, total.seconds - this.last.seconds)
     else this.meter.clear()
-    this.last = total ? { from, ...total } : undefined
+    this.last = total ? { from, bits: total.bits, seconds: total.seconds } : undefined
   }
 
   private forgetSamples(): void {
@@ -213,7 +222,7 @@ class Automatic {
 
   private async stepDown(to: Rung, mayBeConverter = false): Promise<void> {
     this.patience.stepDown(mayBeConverter)
-    toast({ text: mayBeConverter ? slowTexts.converted : slowTexts.steppedDown })
+    toast({ text: mayBeConverter ? slowTexts.converted : texts.steppedDown })
     await this.play(to)
   }
 
@@ -235,7 +244,7 @@ class Automatic {
     const isBest = better.file === top.file && better.quality === undefined
     rememberRate((this.line = isBest ? Infinity : line))
     this.telegram = better.file === top.file ? Infinity : telegram
-    toast({ text: slowTexts.steppedUp })
+    toast({ text: texts.steppedUp })
     await this.play(better)
   }
 

@@ -34,8 +34,8 @@ export interface Engine {
   readonly moves: number
   /** The node that converts the film, if it has said so. */
   readonly converter: string | undefined
-  /** What hls.js has got, if that feeds the element. */
-  readonly received: Converted['received'] | undefined
+  /** The requests of hls.js, if that feeds the element. */
+  readonly segments: Converted | undefined
   readonly reporter: Reporter
   send: (event: PlaybackEvent) => void
   /** Ends it and empties the element, which would go on reading if it were only forgotten. */
@@ -104,7 +104,11 @@ export function playNative(
   const viewer = shownViewer.get()
   const reporter = new Reporter(
     (place) =>
-      saveProgress(standsFor ?? file.id, { ...place, source_id: standsFor && file.id }, viewer),
+      saveProgress(
+        standsFor ?? file.id,
+        { ...place, other_version: standsFor ? true : undefined },
+        viewer,
+      ),
     serverNow,
   )
   const activity = new ActivityReporter(film !== undefined, async (now) => {
@@ -377,8 +381,8 @@ export function playNative(
     get converter() {
       return loaded?.version ? converted.converter : undefined
     },
-    get received() {
-      return library && converted.received
+    get segments() {
+      return library && converted
     },
     reporter,
     send,
