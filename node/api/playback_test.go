@@ -73,8 +73,8 @@ func TestKeyframesOfAFilmThatIsNotAtHome(t *testing.T) {
 		return fmt.Sprintf("/api/files/%d/keyframes", uploadFile(srv, token, name, film))
 	}
 	film := func(keyframeEvery int) []byte {
-		clip := clips.Clip{File: "film.mkv", Size: "16x16", Rate: "1", Seconds: 13, Args: fmt.Sprint("-map 0 -c:v libx264 -preset ultrafast -g ", keyframeEvery)}
-		b, err := os.ReadFile(clip.Make(t))
+		args := fmt.Sprint("-map 0 -c:v libx264 -preset ultrafast -g ", keyframeEvery)
+		b, err := os.ReadFile(clips.Clip{File: "film.mkv", Size: "16x16", Rate: "1", Seconds: 13, Args: args}.Make(t))
 		check.OK(t, err)
 		return b
 	}
