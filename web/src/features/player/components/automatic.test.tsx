@@ -131,7 +131,8 @@ test.each([
   ['leads to another node', { at: Date.now(), node: 'https://cabin.example' }],
 ])('a line that %s is forgotten', async (_, when) => {
   prefer({ slowLine: { rate: 1e6, ...when } })
-  expect((await open(FILM)).media).toHaveAttribute('src', '/api/stream/1')
+  expect((await watch()).media).toHaveAttribute('data-step', 'direct')
+  expect(preferences.get().slowLine).toBeUndefined()
 })
 
 test.each([

@@ -1,10 +1,9 @@
 import { toast } from '@/components/ui/toast'
 import type { MediaFile } from '@/lib/media-file'
-import { nodes } from '@/lib/nodes'
-import { prefer, preferences } from '@/lib/preferences'
+import { preferences } from '@/lib/preferences'
 import { automaticTexts as texts } from '@/lib/texts/automatic'
 import { slowTexts } from '@/lib/texts/player'
-import { rememberedRate } from '../api/line-rate'
+import { rememberedRate, rememberRate } from '../api/line-rate'
 import { Arrivals, tryRate } from '../api/try-rate'
 import {
   AMPLE,
@@ -28,10 +27,6 @@ import { readingOf } from './reading'
 
 /** A film that has stepped down checks its lines every so many seconds of playing. */
 const CHECK_EVERY = 30
-
-function rememberRate(rate: number): void {
-  prefer({ slowLine: rate < Infinity ? { rate, node: nodes.here, at: Date.now() } : undefined })
-}
 
 /** Fits a film that has just been opened to the remembered line, and then follows the lines until it is left. */
 export async function adapt(film: Film): Promise<void> {
@@ -77,7 +72,9 @@ class Automatic {
         for (const stop of stops) stop()
       }),
     ]
-    if (this.line < Infinity && this.isOn) await this.fit()
+    if (this.line === Infinity) {
+      if (preferences.get().slowLine) rememberRate(Infinity) // so that the next film does not wait for this
+    } else if (this.isOn) await this.fit()
   }
 
   private get loaded(): Loaded | undefined {

@@ -16,7 +16,6 @@ import {
   plannedAudio,
   readTracks,
 } from '@/lib/tracks'
-import { rememberedRate } from '../api/line-rate'
 import { persist } from '../api/persist'
 import { type PlaybackSettings, readPlaybackSettings } from '../api/playback-settings'
 import { Previews } from '../api/previews'
@@ -62,8 +61,8 @@ const skipsPause = (asked: number) => (asked < 30 ? 10_000 : 30_000)
 /** Reports whether it is worth loading a file before its plan is known. Waiting would delay direct play. */
 function mayPlayDirectly(file: MediaFile): boolean {
   const { audio, subtitle } = choiceFor(file)
-  const { quality } = preferences.get()
-  const lowered = quality === undefined ? rememberedRate() < Infinity : quality !== 'original'
+  const { quality, slowLine } = preferences.get()
+  const lowered = quality === undefined ? slowLine : quality !== 'original'
   if (audio || subtitle === null || lowered) return false
   const type = file.mime_type ?? ''
   return type.includes('matroska') ? plays('mkv') : /mp4|m4v|quicktime|webm/.test(type)
@@ -126,7 +125,7 @@ export class Film {
     void readPlaybackSettings(signal).then((settings) => this.change({ settings }))
     if (!mayPlayDirectly(source))
       this.ready = Promise.race([
-        Promise.all([chosen, this.subtitles.planned, rememberedRate() < Infinity && adapted]),
+        Promise.all([chosen, this.subtitles.planned, preferences.get().slowLine && adapted]),
         pause(TRACKS_WITHIN, signal),
       ]).catch(() => undefined)
   }
