@@ -15,3 +15,12 @@ func For(ctx context.Context, d time.Duration) error {
 		return ctx.Err()
 	}
 }
+
+// Wake signals the goroutine that waits for c, a channel of size 1. It never blocks: if the last signal
+// has not been read yet, that one is enough.
+func Wake(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}

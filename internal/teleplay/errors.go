@@ -55,6 +55,22 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Kind }
 
+// CodeOf returns the Code of the Error in err, or "" if there is none.
+func CodeOf(err error) string {
+	if e, ok := errors.AsType[*Error](err); ok {
+		return e.Code
+	}
+	return ""
+}
+
+// RetryAfter returns the Retry of the Error in err, or 0 if there is none.
+func RetryAfter(err error) time.Duration {
+	if e, ok := errors.AsType[*Error](err); ok {
+		return e.Retry
+	}
+	return 0
+}
+
 // IsFloodWait reports whether err says that Telegram has told the bots to wait, on this node or on
 // the node that was asked.
 func IsFloodWait(err error) bool {

@@ -91,6 +91,14 @@ type FileWork struct {
 // IsEpisode reports whether the file is an episode or a special of a series.
 func (w FileWork) IsEpisode() bool { return w.Role == RoleEpisode || w.Role == RoleSpecial }
 
+// FileIDs returns the ids of some files.
+func FileIDs(files []File) (ids []int32) {
+	for _, f := range files {
+		ids = append(ids, f.ID)
+	}
+	return ids
+}
+
 // IsStarted reports whether a file belongs in the list of started files: it lasts at least 5
 // minutes, the user has watched at least 5 % of it but not to the end, and apps do not start it from
 // the beginning again, as they do with songs. A watched file belongs there during a second viewing.

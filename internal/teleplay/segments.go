@@ -42,6 +42,14 @@ func (f File) Posts() []Segment {
 	return []Segment{{f.Message, f.Document, f.Size, f.Address}}
 }
 
+// PostNumbers returns the numbers of the posts of some segments.
+func PostNumbers(segments []Segment) (numbers []int32) {
+	for _, s := range segments {
+		numbers = append(numbers, s.Message)
+	}
+	return numbers
+}
+
 // WithSegments returns the file with these segments, of which there must be at least one. It sets Message,
 // Document, Address, Size and Segments.
 func (f File) WithSegments(segments []Segment) File {
