@@ -39,11 +39,8 @@ func (d *DB) CarryOver(ctx context.Context, other *DB, made time.Time, back map[
 
 // keptFiles returns the ids of the files of all active keeps.
 func (d *DB) keptFiles(ctx context.Context) (map[int32]bool, error) {
-	var needsWorks bool // a copy does not say which files are the episodes of a series, or the parts of a film
-	err := d.DB.Read(ctx, "look for keeps that need works", func(t *store.Tx) (err error) {
-		needsWorks, err = t.Exists(`SELECT 1 FROM keeps WHERE series <> '' OR file_id IS NOT NULL LIMIT 1`)
-		return err
-	})
+	// A copy does not say which files are the episodes of a series, or the parts of a film.
+	needsWorks, err := store.Exists(ctx, d.DB, "look for keeps that need works", `SELECT 1 FROM keeps WHERE series <> '' OR file_id IS NOT NULL LIMIT 1`)
 	if err == nil && needsWorks {
 		err = d.Regroup(ctx)
 	}

@@ -92,11 +92,8 @@ func (d *DB) runPreloading(ctx context.Context) {
 }
 
 func (l *preloader) round(ctx context.Context) (postponed bool, _ error) {
-	var users []preloadedUser
-	if err := l.Read(ctx, "choose the libraries to load", func(t *store.Tx) (err error) {
-		users, err = l.choose(t)
-		return err
-	}); err != nil {
+	users, err := store.Read(ctx, l.DB.DB, "choose the libraries to load", l.choose)
+	if err != nil {
 		return false, err
 	}
 	kept, earlier := map[int32]store.Retention{}, l.loaded

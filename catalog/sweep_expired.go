@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/uploads"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // sweepEvery is how often Run deletes what has expired.
@@ -111,12 +112,8 @@ func (d *DB) SweepTrash(ctx context.Context) error {
 		if err := d.ConfirmTrashTimes(ctx, trusted); err != nil {
 			return err
 		}
-		if now.After(trusted) {
-			now = trusted
-		}
-		if due := now.Add(-d.TrashLife); due.After(before) {
-			before = due
-		}
+		now = teleplay.Earlier(now, trusted)
+		before = teleplay.Later(before, now.Add(-d.TrashLife))
 	}
 	return errors.Join(d.NotifyOfRestoredTrash(ctx), d.purgeExpired(ctx, before))
 }

@@ -106,10 +106,7 @@ var sparing = []string{
 
 // NoteRestoredAccess stores for KeepEndedSinceRestore which access a library from OpenCopy begins with.
 func (bs Backups) NoteRestoredAccess(ctx context.Context) error {
-	return bs.DB.Write(ctx, "note the restored access", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT OR IGNORE INTO restored_access ` + allAccess)
-		return err
-	})
+	return store.Exec(ctx, bs.DB, "note the restored access", `INSERT OR IGNORE INTO restored_access `+allAccess)
 }
 
 // KeepEndedSinceRestore is KeepAccessEnded for the library of a former leader, and a later generation. Both may have changed

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -249,7 +250,7 @@ func (c *carrier) updatePosts(own, f teleplay.File, lacking []teleplay.Segment) 
 		return err
 	}
 	c.restored.add(f)
-	return markMissing(c.to, numbersOf(lacking))
+	return markMissing(c.to, teleplay.PostNumbers(lacking))
 }
 
 func sameKey(a, b teleplay.Segment) bool { return a.Key() == b.Key() }
@@ -263,17 +264,6 @@ func (c *carrier) holderOf(f teleplay.File) teleplay.File {
 		here, there := c.restored.storage.Locate(a.Message, a.Address), c.other.storage.Locate(b.Message, b.Address)
 		return here.Channel == there.Channel && here.Message == there.Message
 	}
-	for _, holder := range c.recovered[f.Size] {
-		if slices.EqualFunc(holder.Posts(), f.Posts(), samePlace) {
-			return holder
-		}
-	}
-	return teleplay.File{}
-}
-
-func numbersOf(segments []teleplay.Segment) (numbers []int32) {
-	for _, s := range segments {
-		numbers = append(numbers, s.Message)
-	}
-	return numbers
+	holder, _ := slicesx.Find(c.recovered[f.Size], func(r teleplay.File) bool { return slices.EqualFunc(r.Posts(), f.Posts(), samePlace) })
+	return holder
 }

@@ -119,7 +119,7 @@ func (c *carrier) markLost(source, f teleplay.File) error {
 			return err
 		}
 	}
-	return markMissing(c.to, numbersOf(f.Posts()))
+	return markMissing(c.to, teleplay.PostNumbers(f.Posts()))
 }
 
 // markReplaced is for a post that has had several documents. It marks the files of the earlier ones as missing,
@@ -223,7 +223,9 @@ func (c *carrier) copyRows(table, query string) error {
 func (bs Backups) CarryKeeps(ctx context.Context, other OtherCatalog, kept map[int32]bool) error {
 	return bs.withOther(ctx, "keep the last copies at home", other, func(from, to *store.Tx) error {
 		var numbers []int32
-		err := from.EachBareFile("f.id", slices.Sorted(maps.Keys(other.Kept)), func(f store.BareFile) { numbers = append(numbers, numbersOf(f.Posts())...) })
+		err := from.EachBareFile("f.id", slices.Sorted(maps.Keys(other.Kept)), func(f store.BareFile) {
+			numbers = append(numbers, teleplay.PostNumbers(f.Posts())...)
+		})
 		if err != nil {
 			return err
 		}

@@ -12,12 +12,8 @@ import (
 )
 
 // Lineage returns the library's generation and runs. Before the first call of Bind it returns the zero value.
-func (bs Backups) Lineage(ctx context.Context) (l teleplay.Lineage, err error) {
-	err = bs.DB.Read(ctx, "read the generation of the library", func(t *store.Tx) error {
-		l, err = lineage(t)
-		return err
-	})
-	return l, err
+func (bs Backups) Lineage(ctx context.Context) (teleplay.Lineage, error) {
+	return store.Read(ctx, bs.DB, "read the generation of the library", lineage)
 }
 
 func lineage(t *store.Tx) (teleplay.Lineage, error) {

@@ -32,14 +32,10 @@ const selectUnnotified = `SELECT u.id, u.telegram_id FROM restored_trash r JOIN 
 
 // NotifyOfRestoredTrash stores one notice for each user whose trash has a restored part.
 func (bs Backups) NotifyOfRestoredTrash(ctx context.Context) error {
-	var users []teleplay.User
-	err := bs.DB.Read(ctx, "list owners of a restored trash", func(t *store.Tx) (err error) {
-		users, err = store.List(t, func(s store.Scanner) (u teleplay.User, err error) {
-			err = s.Scan(&u.ID, &u.TelegramID)
-			return u, err
-		}, selectUnnotified)
-		return err
-	})
+	users, err := store.ReadList(ctx, bs.DB, "list owners of a restored trash", func(s store.Scanner) (u teleplay.User, err error) {
+		err = s.Scan(&u.ID, &u.TelegramID)
+		return u, err
+	}, selectUnnotified)
 	if err != nil || len(users) == 0 {
 		return err
 	}
@@ -64,11 +60,9 @@ func (bs Backups) NotifyOfRestoredTrash(ctx context.Context) error {
 
 // RestoredTrashFiles returns how many files of all users are in a restored part of the trash.
 func (bs Backups) RestoredTrashFiles(ctx context.Context) (n int, err error) {
-	err = bs.DB.Read(ctx, "count the files in the restored trash", func(t *store.Tx) error {
-		return t.Row(`SELECT count(*) FROM restored_trash r JOIN files f ON f.user_id = r.user_id
-			AND f.deleted_at > $1 AND f.deleted_at <= r.deleted_until`, sqldb.Time(store.PurgeAtOnce)).Scan(&n)
-	})
-	return n, err
+	return store.ReadValue[int](ctx, bs.DB, "count the files in the restored trash",
+		`SELECT count(*) FROM restored_trash r JOIN files f ON f.user_id = r.user_id
+			AND f.deleted_at > $1 AND f.deleted_at <= r.deleted_until`, sqldb.Time(store.PurgeAtOnce))
 }
 
 // RestoreSentAgain is for the messages with files that people have sent to the bot since a restored backup. The bot

@@ -19,12 +19,10 @@ type Backups struct{ DB *store.DB }
 var errNoRecoveryKey = teleplay.Fail(teleplay.ErrNotFound, "", "The library has no recovery key yet. Start its node once with this version of TelePlay.")
 
 // BackupState returns the state of the backups. It fails with ErrNotFound before the first call of Bind.
-func (bs Backups) BackupState(ctx context.Context) (s teleplay.BackupState, err error) {
-	err = bs.DB.Read(ctx, "read the state of the backups", func(t *store.Tx) error {
-		s, err = backupState(t.Ctx, t.Tx, keyChangesMigration)
-		return err
+func (bs Backups) BackupState(ctx context.Context) (teleplay.BackupState, error) {
+	return store.Read(ctx, bs.DB, "read the state of the backups", func(t *store.Tx) (teleplay.BackupState, error) {
+		return backupState(t.Ctx, t.Tx, keyChangesMigration)
 	})
-	return s, err
 }
 
 // backupState reads the state from a database that has at least this schema.
@@ -50,10 +48,8 @@ func backupState(ctx context.Context, t *sql.Tx, schema int64) (s teleplay.Backu
 
 // SetBackupPosts stores where the copies are.
 func (bs Backups) SetBackupPosts(ctx context.Context, p teleplay.BackupPosts) error {
-	return bs.DB.Write(ctx, "store the state of the backups", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE backups SET list_post = $1, copy_posts = $2, made_at = $3`, p.List, sqldb.AsJSON(&p.Copies), sqldb.Time(p.Made))
-		return err
-	})
+	return store.Exec(ctx, bs.DB, "store the state of the backups",
+		`UPDATE backups SET list_post = $1, copy_posts = $2, made_at = $3`, p.List, sqldb.AsJSON(&p.Copies), sqldb.Time(p.Made))
 }
 
 // SetOtherList stores which post lists the backups of another library, and a notice for these chats.
@@ -68,19 +64,12 @@ func (bs Backups) SetOtherList(ctx context.Context, post int32, chats []int64, n
 
 // NewestFilePost returns the highest id of a post with a file of the library; 0 = there is none.
 func (bs Backups) NewestFilePost(ctx context.Context) (post int32, err error) {
-	err = bs.DB.Read(ctx, "find the newest post", func(t *store.Tx) error {
-		return t.Row(`SELECT ` + store.NewestPost).Scan(&post)
-	})
-	return post, err
+	return store.ReadValue[int32](ctx, bs.DB, "find the newest post", `SELECT `+store.NewestPost)
 }
 
 // HasFiles reports whether any user has a file, also in the trash.
 func (bs Backups) HasFiles(ctx context.Context) (has bool, err error) {
-	err = bs.DB.Read(ctx, "look for files", func(t *store.Tx) error {
-		has, err = t.Exists(`SELECT 1 FROM files LIMIT 1`)
-		return err
-	})
-	return has, err
+	return store.Exists(ctx, bs.DB, "look for files", `SELECT 1 FROM files LIMIT 1`)
 }
 
 // ChangesSince counts the files and folders that were added, changed or moved to the trash after a time.

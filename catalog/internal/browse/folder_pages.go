@@ -15,16 +15,12 @@ type FolderPages struct{ DB *store.DB }
 
 func (p FolderPages) read(ctx context.Context, user int32, rows func(*store.Tx, *store.View) ([]teleplay.Folder, error)) ([]teleplay.Folder, error) {
 	var folders []teleplay.Folder
-	err := p.DB.Read(ctx, "list folders", func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err := p.DB.Read(ctx, "list folders", store.WithView(user, func(t *store.Tx, v *store.View) (err error) {
 		if folders, err = rows(t, v); err != nil {
 			return err
 		}
 		return t.FillFolders(v, folders)
-	})
+	}))
 	return folders, err
 }
 

@@ -36,14 +36,10 @@ func (b Browser) FolderView(ctx context.Context, user, id int32, q teleplay.Fold
 		q.PerPage = maxViewSize
 	}
 	b.DB.CatchUp(ctx)
-	err = b.DB.Read(ctx, "read folder", func(t *store.Tx) error {
-		seen, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = b.DB.Read(ctx, "read folder", store.WithView(user, func(t *store.Tx, seen *store.View) error {
 		v, err = folderView(t, seen, id, from, q)
 		return err
-	})
+	}))
 	return v, err
 }
 

@@ -14,11 +14,7 @@ import (
 // Folders returns the subfolders directly in the folder with the id parent, sorted by name. If
 // parent is nil, it returns all folders that the user sees. Folders in the trash are left out.
 func (b Browser) Folders(ctx context.Context, user int32, parent *int32) (folders []teleplay.Folder, err error) {
-	err = b.DB.Read(ctx, "list folders", func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = b.DB.Read(ctx, "list folders", store.WithView(user, func(t *store.Tx, v *store.View) error {
 		if parent == nil {
 			folders, err = allFolders(t, v)
 		} else {
@@ -28,7 +24,7 @@ func (b Browser) Folders(ctx context.Context, user int32, parent *int32) (folder
 			return err
 		}
 		return t.FillFolders(v, folders)
-	})
+	}))
 	return folders, err
 }
 

@@ -19,11 +19,7 @@ const playlistNames = 5000
 // tracks in all folders below it follow, folder by folder. The parameter most is the maximum number
 // of files, and also of folders to read.
 func (b Browser) Playlist(ctx context.Context, user, folder int32, deep bool, most int) (name string, files []teleplay.File, err error) {
-	err = b.DB.Read(ctx, "read playlist", func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = b.DB.Read(ctx, "read playlist", store.WithView(user, func(t *store.Tx, v *store.View) error {
 		p, err := t.Place(v, folder)
 		if err != nil {
 			return err
@@ -58,7 +54,7 @@ func (b Browser) Playlist(ctx context.Context, user, folder int32, deep bool, mo
 			}
 		}
 		return v.HidePrivateDetails(t, slices.Values(files))
-	})
+	}))
 	return name, files, err
 }
 

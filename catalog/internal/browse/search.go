@@ -191,11 +191,7 @@ func needsForgiving(t *store.Tx, r fileRequest) (needs bool, err error) {
 // FindFolders returns the folders that the user sees and whose names contain all words of a search text,
 // sorted by name. The parameter most is the maximum number of folders.
 func (b Browser) FindFolders(ctx context.Context, user int32, search string, most int) (folders []teleplay.Folder, err error) {
-	err = ReadWithIndex(ctx, b.DB, "find folders", user, func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = ReadWithIndex(ctx, b.DB, "find folders", user, store.WithView(user, func(t *store.Tx, v *store.View) error {
 		var ids []int32
 		for _, p := range v.AllParts() {
 			tr, err := v.Tree(t, p.Owner)
@@ -214,7 +210,7 @@ func (b Browser) FindFolders(ctx context.Context, user int32, search string, mos
 			return err
 		}
 		return t.FillFolders(v, folders)
-	})
+	}))
 	return folders, err
 }
 

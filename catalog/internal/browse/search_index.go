@@ -97,13 +97,9 @@ func ReadWithIndex(ctx context.Context, d *store.DB, what string, user int32, f 
 
 // PreloadSearch loads or updates the search indexes that a user needs. Unlike a search, it stops when ctx ends.
 func (b Browser) PreloadSearch(ctx context.Context, user int32) error {
-	return readWithIndex(ctx, ctx, b.DB, "load the search index", user, func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	return readWithIndex(ctx, ctx, b.DB, "load the search index", user, store.WithView(user, func(t *store.Tx, v *store.View) error {
 		return searchAllParts(t, v, func(searcher) {})
-	})
+	}))
 }
 
 func readWithIndex(ctx, loading context.Context, d *store.DB, what string, owner int32, f func(*store.Tx) error) error {

@@ -3,6 +3,7 @@ package browse
 import (
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // titledEntry is an entry of a search index that is also found or sorted by the titles of its work.
@@ -14,10 +15,7 @@ type titledEntry struct {
 
 // notePrivateTitles remembers the entries whose titles may be private. One index serves all members, so none of them finds these titles.
 func (n *searchIndex) notePrivateTitles(t *store.Tx, entries []titledEntry) error {
-	ids := make([]int32, len(entries))
-	for i, e := range entries {
-		ids[i] = e.work
-	}
+	ids := slicesx.Map(entries, func(e titledEntry) int32 { return e.work })
 	private, err := t.MayBePrivate(ids)
 	for _, e := range entries {
 		if private[[2]int32{e.work, e.folder}] {

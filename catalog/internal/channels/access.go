@@ -52,9 +52,6 @@ func (cs *Channels) FloodWait(ctx context.Context) (w attach.FloodWait, err erro
 
 // SetFloodWait stores a wait for the next leader.
 func (cs *Channels) SetFloodWait(ctx context.Context, w attach.FloodWait) error {
-	return cs.DB.Write(ctx, "store the flood wait for channels", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO channel_flood_wait VALUES (1, $1, $2)
-			ON CONFLICT (id) DO UPDATE SET ends_at = excluded.ends_at, for_posts = excluded.for_posts`, sqldb.Time(w.End), w.ForPosts)
-		return err
-	})
+	return store.Exec(ctx, cs.DB, "store the flood wait for channels", `INSERT INTO channel_flood_wait VALUES (1, $1, $2)
+		ON CONFLICT (id) DO UPDATE SET ends_at = excluded.ends_at, for_posts = excluded.for_posts`, sqldb.Time(w.End), w.ForPosts)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/catalog/internal/tasks"
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -109,11 +110,8 @@ func (w *writer) moveRecovered() error {
 	return t.MoveFiles(c.User, c.owner, files, c.Folder)
 }
 
-func idsOf(posts []attach.Post) (ids []int32) {
-	for _, p := range posts {
-		ids = append(ids, p.Message)
-	}
-	return ids
+func idsOf(posts []attach.Post) []int32 {
+	return slicesx.Map(posts, func(p attach.Post) int32 { return p.Message })
 }
 
 // storePost adds or changes the file of a post, and returns the post's new row.

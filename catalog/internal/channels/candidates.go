@@ -41,20 +41,13 @@ func keepNewest(t *store.Tx, n int, condition string, args ...any) error {
 
 // DropCandidate forgets a channel from which the bot was removed.
 func (cs *Channels) DropCandidate(ctx context.Context, channel int64) error {
-	return cs.DB.Write(ctx, "forget a channel that cannot be attached", func(t *store.Tx) error {
-		_, err := t.Exec(`DELETE FROM channel_candidates WHERE channel = $1`, channel)
-		return err
-	})
+	return store.Exec(ctx, cs.DB, "forget a channel that cannot be attached", `DELETE FROM channel_candidates WHERE channel = $1`, channel)
 }
 
 // Candidates returns the channels to which a person has added the bot, newest first, with the titles that they had then.
-func (cs *Channels) Candidates(ctx context.Context, person int64) (list []attach.Candidate, err error) {
-	err = cs.DB.Read(ctx, "list the channels that can be attached", func(t *store.Tx) error {
-		list, err = store.List(t, func(s store.Scanner) (c attach.Candidate, err error) {
-			err = s.Scan(&c.TelegramID, &c.Title)
-			return c, err
-		}, `SELECT channel, title FROM channel_candidates WHERE person = $1 ORDER BY added_at DESC, channel`, person)
-		return err
-	})
-	return list, err
+func (cs *Channels) Candidates(ctx context.Context, person int64) ([]attach.Candidate, error) {
+	return store.ReadList(ctx, cs.DB, "list the channels that can be attached", func(s store.Scanner) (c attach.Candidate, err error) {
+		err = s.Scan(&c.TelegramID, &c.Title)
+		return c, err
+	}, `SELECT channel, title FROM channel_candidates WHERE person = $1 ORDER BY added_at DESC, channel`, person)
 }

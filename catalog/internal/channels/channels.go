@@ -69,12 +69,10 @@ func channelOf(t *store.Tx, user, id int32) (channel, error) {
 }
 
 // Channel returns a channel that the user has attached.
-func (cs *Channels) Channel(ctx context.Context, user, id int32) (c attach.Channel, err error) {
-	err = cs.DB.Read(ctx, "read an attached channel", func(t *store.Tx) error {
-		c, err = cs.withProgress(t, user, id)
-		return err
+func (cs *Channels) Channel(ctx context.Context, user, id int32) (attach.Channel, error) {
+	return store.Read(ctx, cs.DB, "read an attached channel", func(t *store.Tx) (attach.Channel, error) {
+		return cs.withProgress(t, user, id)
 	})
-	return c, err
 }
 
 // List returns the channels that the user has attached, in the order of their folders' names.

@@ -27,9 +27,7 @@ func keptFiles(t *store.Tx, numbers []int32) (files, posts []int32, err error) {
 	}
 	files = slices.Sorted(maps.Keys(kept))
 	err = t.EachBareFile("f.id", files, func(f store.BareFile) {
-		for _, post := range f.Posts() {
-			posts = append(posts, post.Message)
-		}
+		posts = append(posts, teleplay.PostNumbers(f.Posts())...)
 	})
 	return files, posts, err
 }

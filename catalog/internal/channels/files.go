@@ -98,10 +98,7 @@ func replaceDetails(t *store.Tx, f teleplay.File, u teleplay.Upload) error {
 	}
 	to := store.SanitizeFile(u.File)
 	f.Kind = to.Kind
-	date := f.Date.Add(time.Second) // HTTP compares whole seconds
-	if t.Now.After(date) {
-		date = t.Now
-	}
+	date := teleplay.Later(f.Date.Add(time.Second), t.Now) // HTTP compares whole seconds
 	if _, err := t.Exec(`UPDATE files SET `+store.SetKeys+`, mime_type = $10, file_type = $11, duration = $12, width = $13, height = $14,
 		placeholder = $15, dc = $16, message_date = $17, updated_at = $18, unopened = true,
 		summary = NULL, tags = NULL, taken_at = NULL, content_hash = NULL, nfo_numbers = NULL, nfo_ids = NULL, nfo_read = false WHERE id = $1`,

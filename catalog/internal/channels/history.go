@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // history is what the library knows of a post besides its row. It outlives detaching.
@@ -24,12 +25,7 @@ type version struct {
 }
 
 func (h history) withDocument(document int64) (_ version, found bool) {
-	for _, v := range h.versions {
-		if v.document == document {
-			return v, true
-		}
-	}
-	return version{}, false
+	return slicesx.Find(h.versions, func(v version) bool { return v.document == document })
 }
 
 // adoptable returns the number of the user's file that a restore or an earlier attachment has left of the post, or 0. now is

@@ -22,8 +22,5 @@ func (cs *Channels) TellLoss(ctx context.Context, c attach.Followed, write func(
 
 // EndLoss stores that a channel can be read again.
 func (cs *Channels) EndLoss(ctx context.Context, id int32) error {
-	return cs.DB.Write(ctx, "end the alarm about a channel", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE attached_channels SET loss_told = false WHERE id = $1`, id)
-		return err
-	})
+	return store.Exec(ctx, cs.DB, "end the alarm about a channel", `UPDATE attached_channels SET loss_told = false WHERE id = $1`, id)
 }

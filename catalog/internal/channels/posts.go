@@ -78,12 +78,10 @@ func (cs *Channels) Posts(ctx context.Context, channel int64, spans []attach.Spa
 }
 
 // PostSpan returns the ids of the oldest and the newest post that Apply has stored; zero = there is none.
-func (cs *Channels) PostSpan(ctx context.Context, channel int64) (span attach.Span, err error) {
-	err = cs.DB.Read(ctx, "find the oldest and the newest post of an attached channel", func(t *store.Tx) error {
-		span, err = postSpan(t, channel)
-		return err
+func (cs *Channels) PostSpan(ctx context.Context, channel int64) (attach.Span, error) {
+	return store.Read(ctx, cs.DB, "find the oldest and the newest post of an attached channel", func(t *store.Tx) (attach.Span, error) {
+		return postSpan(t, channel)
 	})
-	return span, err
 }
 
 func postSpan(t *store.Tx, channel int64) (span attach.Span, err error) {

@@ -127,10 +127,6 @@ func forgetBot(t *store.Tx, bot int64) error {
 // NeedsStart reports whether the library has a new bot to which this person has not written yet. Until then
 // the bot cannot write to the person.
 func (ch Chat) NeedsStart(ctx context.Context, person int64) (needs bool, err error) {
-	err = ch.DB.Read(ctx, "check whether a person has started the bot", func(t *store.Tx) error {
-		needs, err = t.Exists(`SELECT 1 FROM replaced_bots
-			WHERE NOT EXISTS (SELECT 1 FROM bot_inbox WHERE source_chat = $1 AND source_message > 0) LIMIT 1`, person)
-		return err
-	})
-	return needs, err
+	return store.Exists(ctx, ch.DB, "check whether a person has started the bot", `SELECT 1 FROM replaced_bots
+		WHERE NOT EXISTS (SELECT 1 FROM bot_inbox WHERE source_chat = $1 AND source_message > 0) LIMIT 1`, person)
 }

@@ -19,11 +19,8 @@ type Chat struct{ DB *store.DB }
 // Received reports whether the bot has already handled a message. The catalog never forgets a
 // handled message.
 func (ch Chat) Received(ctx context.Context, chat int64, message int32) (exists bool, err error) {
-	err = ch.DB.Read(ctx, "check whether a message was handled", func(t *store.Tx) error {
-		exists, err = t.Exists(`SELECT 1 FROM bot_inbox WHERE source_chat = $1 AND source_message = $2`, chat, message)
-		return err
-	})
-	return exists, err
+	return store.Exists(ctx, ch.DB, "check whether a message was handled",
+		`SELECT 1 FROM bot_inbox WHERE source_chat = $1 AND source_message = $2`, chat, message)
 }
 
 // Reply stores the bot's reply to a message that brought no new file. The reply, the question that
@@ -143,10 +140,8 @@ func (ch Chat) MergeReplies(ctx context.Context, chat int64, messages []int32) e
 }
 
 func (ch Chat) ReplySent(ctx context.Context, chat int64, message int32) error {
-	return ch.DB.Write(ctx, "mark the bot's reply as sent", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE bot_inbox SET owed = NULL WHERE source_chat = $1 AND source_message = $2`, chat, message)
-		return err
-	})
+	return store.Exec(ctx, ch.DB, "mark the bot's reply as sent",
+		`UPDATE bot_inbox SET owed = NULL WHERE source_chat = $1 AND source_message = $2`, chat, message)
 }
 
 // Jobs counts the tasks that the leader still has to do: replies to send (UnsentReplies, Summaries), messages to

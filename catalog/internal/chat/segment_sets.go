@@ -18,12 +18,10 @@ type SegmentSets struct{ DB *store.DB }
 
 // Of returns the set to which a file of the user belongs: the pieces in its folder, from its sender or its attached
 // channel. The set has no files if the name is not that of a piece.
-func (s SegmentSets) Of(ctx context.Context, user, id int32) (set pieces.Set, err error) {
-	err = s.DB.Read(ctx, "find the pieces of a split file", func(t *store.Tx) error {
-		set, err = setOf(t, user, id)
-		return err
+func (s SegmentSets) Of(ctx context.Context, user, id int32) (pieces.Set, error) {
+	return store.Read(ctx, s.DB, "find the pieces of a split file", func(t *store.Tx) (pieces.Set, error) {
+		return setOf(t, user, id)
 	})
-	return set, err
 }
 
 // Join joins the set of a file because its owner or its sender (see setToJoin) asks for it, also if it is not certainly

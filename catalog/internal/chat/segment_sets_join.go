@@ -143,9 +143,7 @@ func joinSet(t *store.Tx, set pieces.Set) (f teleplay.File, err error) {
 		if u.Source >= newest.Source {
 			newest = u
 		}
-		if p.Created.After(f.Created) {
-			f.Created = p.Created
-		}
+		f.Created = teleplay.Later(f.Created, p.Created)
 		f.Segments, former = append(f.Segments, p.Posts()...), append(former, formerPiece{p.Name, p.MIME, u.Source, u.DC, p.Date})
 	}
 	newest.ReadsAs = readsAs
@@ -273,10 +271,7 @@ type fileAge struct {
 
 // removeFiles deletes files of one owner from the library, but not their posts. It returns their strictest age.
 func removeFiles(t *store.Tx, files ...teleplay.File) (age fileAge, err error) {
-	var ids []int32
-	for _, f := range files {
-		ids = append(ids, f.ID)
-	}
+	ids := teleplay.FileIDs(files)
 	slices.Sort(ids)
 	user := files[0].User
 	if err := t.Row(`SELECT max(min_age), count(*) FILTER (WHERE age_inherited) > 0, count(*) FILTER (WHERE unapproved) > 0,

@@ -59,31 +59,21 @@ func summarizeAnswer(t *store.Tx, a teleplay.Answer) (err error) {
 }
 
 // Unfinished returns the summaries of all chats.
-func (s Summaries) Unfinished(ctx context.Context) (all []teleplay.Summary, err error) {
-	err = s.DB.Read(ctx, "list summaries", func(t *store.Tx) error {
-		all, err = store.List(t, func(row store.Scanner) (m teleplay.Summary, err error) {
-			err = row.Scan(&m.Chat, &m.First, &m.Last, &m.ShownIn, &m.Ended)
-			return m, err
-		}, `SELECT chat, first_message, last_message, shown_in, ended FROM bot_summaries ORDER BY chat`)
-		return err
-	})
-	return all, err
+func (s Summaries) Unfinished(ctx context.Context) ([]teleplay.Summary, error) {
+	return store.ReadList(ctx, s.DB, "list summaries", func(row store.Scanner) (m teleplay.Summary, err error) {
+		err = row.Scan(&m.Chat, &m.First, &m.Last, &m.ShownIn, &m.Ended)
+		return m, err
+	}, `SELECT chat, first_message, last_message, shown_in, ended FROM bot_summaries ORDER BY chat`)
 }
 
 // Update stores the fields ShownIn and Ended of a summary. One that has ended stays so.
 func (s Summaries) Update(ctx context.Context, m teleplay.Summary) error {
-	return s.DB.Write(ctx, "change a summary", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE bot_summaries SET shown_in = $2, ended = ended OR $3 WHERE chat = $1`, m.Chat, m.ShownIn, m.Ended)
-		return err
-	})
+	return store.Exec(ctx, s.DB, "change a summary", `UPDATE bot_summaries SET shown_in = $2, ended = ended OR $3 WHERE chat = $1`, m.Chat, m.ShownIn, m.Ended)
 }
 
 // Finish deletes the chat's summary, whose totals the bot has sent. Totals and Files still work for its messages.
 func (s Summaries) Finish(ctx context.Context, chat int64) error {
-	return s.DB.Write(ctx, "finish a summary", func(t *store.Tx) error {
-		_, err := t.Exec(`DELETE FROM bot_summaries WHERE chat = $1`, chat)
-		return err
-	})
+	return store.Exec(ctx, s.DB, "finish a summary", `DELETE FROM bot_summaries WHERE chat = $1`, chat)
 }
 
 // Totals returns how many files from the summary's messages were stored, and the other files in their order.

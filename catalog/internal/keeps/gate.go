@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -162,10 +163,7 @@ func (k Keeps) holdUnknown(ctx context.Context, keys []posts.Key) error {
 		return nil
 	}
 	return k.DB.Write(ctx, "note kept chunks that belong to no file", func(t *store.Tx) error {
-		var rows [][]any
-		for _, key := range keys {
-			rows = append(rows, []any{key.Number, sqldb.Time(now.Add(unknownPostLife))})
-		}
+		rows := slicesx.Map(keys, func(key posts.Key) []any { return []any{key.Number, sqldb.Time(now.Add(unknownPostLife))} })
 		return t.InsertRows(`INSERT INTO unused_posts (number, held_until) VALUES `, rows, ` ON CONFLICT DO NOTHING`)
 	})
 }
@@ -182,11 +180,8 @@ func (k Keeps) ForgetGivenUpPosts(ctx context.Context) error {
 	})
 }
 
-func numbersOf(keys []posts.Key) (numbers []int32) {
-	for _, key := range keys {
-		numbers = append(numbers, key.Number)
-	}
-	return numbers
+func numbersOf(keys []posts.Key) []int32 {
+	return slicesx.Map(keys, func(key posts.Key) int32 { return key.Number })
 }
 
 // Kept returns those of the files that the nodes keep whole, or may do so. Only a person may take their posts from them,

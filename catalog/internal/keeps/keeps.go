@@ -60,7 +60,7 @@ func (k Keeps) FilesAndSites(ctx context.Context) (files []teleplay.File, sites 
 					files = append(files, f)
 				}
 			}
-			for _, id := range append(idsOf(whole.Files), idsOf(whole.Gone)...) {
+			for _, id := range append(teleplay.FileIDs(whole.Files), teleplay.FileIDs(whole.Gone)...) {
 				if site := keep.Target.Site; site == "" {
 					delete(sites, id)
 				} else if !seen[id] || (sites[id] != nil && !slices.Contains(sites[id], site)) {
@@ -138,7 +138,7 @@ func (k Keeps) Add(ctx context.Context, user int32, target athome.Target) (whole
 			return err
 		}
 		whole.ID = keep.ID
-		return setReleased(t, idsOf(slices.Concat(whole.Files, whole.Gone)), time.Time{})
+		return setReleased(t, teleplay.FileIDs(slices.Concat(whole.Files, whole.Gone)), time.Time{})
 	})
 	k.dropCached(user) // no event says that the keep of an empty list has another site
 	return whole, err
@@ -260,18 +260,13 @@ func (k Keeps) Covered(ctx context.Context, user int32) (c athome.Covered, err e
 
 // Limit returns the limit for kept files that an administrator has set, in bytes; 0 = the default.
 func (k Keeps) Limit(ctx context.Context) (bytes int64, err error) {
-	err = k.DB.Read(ctx, "read the limit for kept files", func(t *store.Tx) error {
-		return t.Row(`SELECT coalesce(max(bytes), 0) FROM keep_limit`).Scan(&bytes)
-	})
-	return bytes, err
+	return store.ReadValue[int64](ctx, k.DB, "read the limit for kept files", `SELECT coalesce(max(bytes), 0) FROM keep_limit`)
 }
 
 // SetLimit stores what Limit returns.
 func (k Keeps) SetLimit(ctx context.Context, bytes int64) error {
-	return k.DB.Write(ctx, "store the limit for kept files", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO keep_limit VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET bytes = excluded.bytes`, bytes)
-		return err
-	})
+	return store.Exec(ctx, k.DB, "store the limit for kept files",
+		`INSERT INTO keep_limit VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET bytes = excluded.bytes`, bytes)
 }
 
 // findKeep returns the user's keep of a target, or else a new one without an id.

@@ -122,7 +122,7 @@ func noteLastCopies(t *store.Tx, ids []int32, told bool) error {
 }
 
 func tellOwner(t *store.Tx, owner int32, files []teleplay.File) error {
-	if err := noteLastCopies(t, idsOf(files), true); err != nil {
+	if err := noteLastCopies(t, teleplay.FileIDs(files), true); err != nil {
 		return err
 	}
 	var chat int64
@@ -133,11 +133,4 @@ func tellOwner(t *store.Tx, owner int32, files []teleplay.File) error {
 	return t.NotifyViewer(chat, func(l *texts.Language) teleplay.Outgoing {
 		return teleplay.Outgoing{Text: athome.LastCopiesNotice(l, files)}
 	})
-}
-
-func idsOf(files []teleplay.File) (ids []int32) {
-	for _, f := range files {
-		ids = append(ids, f.ID)
-	}
-	return ids
 }

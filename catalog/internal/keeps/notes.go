@@ -9,6 +9,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // Notes returns all machines that the library has met, with their houses and their kept chunks.
@@ -43,10 +44,7 @@ func (k Keeps) ReplaceNotes(ctx context.Context, before, after []inventory.Note)
 		if err := t.RaiseTimeout(); err != nil {
 			return err
 		}
-		stored := map[string]inventory.Note{}
-		for _, n := range before {
-			stored[n.ID] = n
-		}
+		stored := slicesx.ByKey(before, func(n inventory.Note) string { return n.ID })
 		for _, n := range after {
 			old, known := stored[n.ID]
 			delete(stored, n.ID)

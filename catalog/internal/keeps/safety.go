@@ -87,9 +87,6 @@ func (k Keeps) UnmovedChannels(ctx context.Context) (channels []int64, err error
 
 // HasUnsent reports whether a missing file waits to be sent from home.
 func (k Keeps) HasUnsent(ctx context.Context) (has bool, err error) {
-	err = k.DB.Read(ctx, "look for files that wait to be sent from home", func(t *store.Tx) error {
-		has, err = t.Exists(`SELECT 1 FROM moving_files q CROSS JOIN files f WHERE f.id = q.file_id AND q.lost = false AND f.missing_at IS NOT NULL`)
-		return err
-	})
-	return has, err
+	return store.Exists(ctx, k.DB, "look for files that wait to be sent from home",
+		`SELECT 1 FROM moving_files q CROSS JOIN files f WHERE f.id = q.file_id AND q.lost = false AND f.missing_at IS NOT NULL`)
 }

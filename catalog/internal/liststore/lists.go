@@ -35,13 +35,9 @@ type userTx struct {
 }
 
 func withView(user int32, f func(userTx) error) func(*store.Tx) error {
-	return func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	return store.WithView(user, func(t *store.Tx, v *store.View) error {
 		return f(userTx{t, v})
-	}
+	})
 }
 
 func (ls Lists) read(ctx context.Context, what string, user int32, f func(userTx) error) error {

@@ -26,10 +26,7 @@ func (ls Logins) ChooseCreator(ctx context.Context, settings teleplay.People, p 
 // ChooseAdministrator allows a person and stores the person as People.Chosen, unless the library has such a person. The
 // same commit stores the questions that have waited for an administrator.
 func (ls Logins) ChooseAdministrator(ctx context.Context, settings teleplay.People, p teleplay.Person) (chosen bool, err error) {
-	err = ls.DB.Write(ctx, "choose the administrator", func(t *store.Tx) error {
-		chosen, err = choose(t, settings, p)
-		return err
-	})
+	chosen, err = store.Write(ctx, ls.DB, "choose the administrator", func(t *store.Tx) (bool, error) { return choose(t, settings, p) })
 	return chosen && err == nil, err
 }
 

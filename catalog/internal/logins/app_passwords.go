@@ -27,12 +27,9 @@ func scanPassword(s store.Scanner) (p teleplay.AppPassword, err error) {
 }
 
 // AppPasswords returns the user's app passwords that were not deleted, newest first.
-func (ls Logins) AppPasswords(ctx context.Context, user int32) (all []teleplay.AppPassword, err error) {
-	err = ls.DB.Read(ctx, "list app passwords", func(t *store.Tx) error {
-		all, err = store.List(t, scanPassword, selectPassword+`WHERE user_id = $1 AND revoked_at IS NULL ORDER BY created_at DESC, id`, user)
-		return err
-	})
-	return all, err
+func (ls Logins) AppPasswords(ctx context.Context, user int32) ([]teleplay.AppPassword, error) {
+	return store.ReadList(ctx, ls.DB, "list app passwords",
+		scanPassword, selectPassword+`WHERE user_id = $1 AND revoked_at IS NULL ORDER BY created_at DESC, id`, user)
 }
 
 // AddPassword stores the hash of a new app password with the User, Name, Scope and Profile of p.

@@ -18,11 +18,9 @@ const (
 
 // AppSetting returns a setting of another project's app, or "" if it is not stored.
 func (p Preferences) AppSetting(ctx context.Context, user int32, kind, name string) (content string, err error) {
-	err = p.DB.Read(ctx, "read an app's setting", func(t *store.Tx) error {
-		content, err = readAppSetting(t, user, kind, name)
-		return err
+	return store.Read(ctx, p.DB, "read an app's setting", func(t *store.Tx) (string, error) {
+		return readAppSetting(t, user, kind, name)
 	})
-	return content, err
 }
 
 // SetAppSetting stores a setting. If the profile then has too many of this kind, it deletes the one with the oldest change.

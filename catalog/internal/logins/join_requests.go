@@ -21,12 +21,8 @@ func scanJoinRequest(s store.Scanner) (r teleplay.JoinRequest, err error) {
 
 // JoinRequests returns all requests to use the library: first the waiting ones, then the allowed
 // ones, then the refused ones. In each group the newest comes first.
-func (ls Logins) JoinRequests(ctx context.Context) (all []teleplay.JoinRequest, err error) {
-	err = ls.DB.Read(ctx, "list join requests", func(t *store.Tx) error {
-		all, err = store.List(t, scanJoinRequest, selectJoinRequest+`ORDER BY state <> 'waiting', state, created_at DESC, id`)
-		return err
-	})
-	return all, err
+func (ls Logins) JoinRequests(ctx context.Context) ([]teleplay.JoinRequest, error) {
+	return store.ReadList(ctx, ls.DB, "list join requests", scanJoinRequest, selectJoinRequest+`ORDER BY state <> 'waiting', state, created_at DESC, id`)
 }
 
 func readJoinRequest(t *store.Tx, id int32) (teleplay.JoinRequest, error) {

@@ -11,10 +11,7 @@ func (p Preferences) SetLoginSite(ctx context.Context, user int32, site string) 
 	if old, err := p.loginSiteWhere(ctx, `id = $1`, user); err != nil || old == site {
 		return err
 	}
-	return p.DB.Write(ctx, "store the site of a login", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE users SET login_site = $2 WHERE id = $1`, user, site)
-		return err
-	})
+	return store.Exec(ctx, p.DB, "store the site of a login", `UPDATE users SET login_site = $2 WHERE id = $1`, user, site)
 }
 
 // LoginSite returns what SetLoginSite has stored last for the person with this Telegram id, or "".
@@ -23,8 +20,5 @@ func (p Preferences) LoginSite(ctx context.Context, chat int64) (string, error) 
 }
 
 func (p Preferences) loginSiteWhere(ctx context.Context, condition string, id any) (site string, err error) {
-	err = p.DB.Read(ctx, "read the site of a login", func(t *store.Tx) error {
-		return t.Row(`SELECT coalesce(max(login_site), '') FROM users WHERE `+condition, id).Scan(&site)
-	})
-	return site, err
+	return store.ReadValue[string](ctx, p.DB, "read the site of a login", `SELECT coalesce(max(login_site), '') FROM users WHERE `+condition, id)
 }

@@ -39,8 +39,5 @@ func (ps Profiles) CountGuess(ctx context.Context, user int32, wait func(guesses
 
 // ForgetGuesses sets the number of guesses of a user's PIN to 0.
 func (ps Profiles) ForgetGuesses(ctx context.Context, user int32) error {
-	return ps.DB.Write(ctx, "forget the guesses of a PIN", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE users SET pin_guesses = 0, pin_guessed_at = NULL WHERE id = $1`, user)
-		return err
-	})
+	return store.Exec(ctx, ps.DB, "forget the guesses of a PIN", `UPDATE users SET pin_guesses = 0, pin_guessed_at = NULL WHERE id = $1`, user)
 }

@@ -13,21 +13,17 @@ import (
 type Preferences struct{ DB *store.DB }
 
 // PlaybackSettings returns the settings of a person or a profile.
-func (p Preferences) PlaybackSettings(ctx context.Context, user int32) (s playback.Settings, err error) {
-	err = p.DB.Read(ctx, "read playback settings", func(t *store.Tx) error {
-		s, err = readPlaybackSettings(t, user)
-		return err
+func (p Preferences) PlaybackSettings(ctx context.Context, user int32) (playback.Settings, error) {
+	return store.Read(ctx, p.DB, "read playback settings", func(t *store.Tx) (playback.Settings, error) {
+		return readPlaybackSettings(t, user)
 	})
-	return s, err
 }
 
 // ChangePlaybackSettings changes the settings of a person or a profile, and returns all of them.
-func (p Preferences) ChangePlaybackSettings(ctx context.Context, user int32, c playback.SettingsChange) (s playback.Settings, err error) {
-	err = p.DB.Write(ctx, "change playback settings", func(t *store.Tx) error {
-		s, err = changePlaybackSettings(t, user, c)
-		return err
+func (p Preferences) ChangePlaybackSettings(ctx context.Context, user int32, c playback.SettingsChange) (playback.Settings, error) {
+	return store.Write(ctx, p.DB, "change playback settings", func(t *store.Tx) (playback.Settings, error) {
+		return changePlaybackSettings(t, user, c)
 	})
-	return s, err
 }
 
 func readPlaybackSettings(t *store.Tx, user int32) (playback.Settings, error) {

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -33,21 +34,17 @@ const (
 type Profiles struct{ DB *store.DB }
 
 // List returns the profiles of a person, the oldest first.
-func (ps Profiles) List(ctx context.Context, user int32) (all []teleplay.Profile, err error) {
-	err = ps.DB.Read(ctx, "list profiles", func(t *store.Tx) error {
-		all, err = t.ReadProfiles(`p.user_id = $1`, user)
-		return err
+func (ps Profiles) List(ctx context.Context, user int32) ([]teleplay.Profile, error) {
+	return store.Read(ctx, ps.DB, "list profiles", func(t *store.Tx) ([]teleplay.Profile, error) {
+		return t.ReadProfiles(`p.user_id = $1`, user)
 	})
-	return all, err
 }
 
 // Get returns a profile of a person.
-func (ps Profiles) Get(ctx context.Context, user, id int32) (p teleplay.Profile, err error) {
-	err = ps.DB.Read(ctx, "read profile", func(t *store.Tx) error {
-		p, err = t.ReadProfile(user, id)
-		return err
+func (ps Profiles) Get(ctx context.Context, user, id int32) (teleplay.Profile, error) {
+	return store.Read(ctx, ps.DB, "read profile", func(t *store.Tx) (teleplay.Profile, error) {
+		return t.ReadProfile(user, id)
 	})
-	return p, err
 }
 
 // Add stores a new profile of the person p.User, and returns it with its id. Autoplay is off for a child.
@@ -151,10 +148,7 @@ func storeProfile(t *store.Tx, p, old teleplay.Profile) (_ teleplay.Profile, err
 	if _, err := t.Exec(`DELETE FROM profile_folders WHERE profile_id = $1`, p.ID); err != nil {
 		return p, err
 	}
-	var rows [][]any
-	for _, id := range p.Folders {
-		rows = append(rows, []any{id, p.ID})
-	}
+	rows := slicesx.Map(p.Folders, func(id int32) []any { return []any{id, p.ID} })
 	if err := t.InsertRows(`INSERT INTO profile_folders (folder_id, profile_id) VALUES `, rows, ""); err != nil {
 		return p, err
 	}

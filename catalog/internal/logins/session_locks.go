@@ -27,16 +27,10 @@ func (ps Profiles) Locks(ctx context.Context) (locks map[int32]bool, err error) 
 
 // SetLocked locks or unlocks a login session.
 func (ps Profiles) SetLocked(ctx context.Context, session int32, locked bool) error {
-	return ps.DB.Write(ctx, "store the lock of a login session", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE sessions SET locked = $2 WHERE id = $1`, session, locked)
-		return err
-	})
+	return store.Exec(ctx, ps.DB, "store the lock of a login session", `UPDATE sessions SET locked = $2 WHERE id = $1`, session, locked)
 }
 
 // SetAutoLock stores whether a login session locks by itself.
 func (ps Profiles) SetAutoLock(ctx context.Context, session int32, to teleplay.AutoLock) error {
-	return ps.DB.Write(ctx, "store whether a login session locks by itself", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE sessions SET auto_lock = $2 WHERE id = $1`, session, to)
-		return err
-	})
+	return store.Exec(ctx, ps.DB, "store whether a login session locks by itself", `UPDATE sessions SET auto_lock = $2 WHERE id = $1`, session, to)
 }

@@ -65,12 +65,10 @@ func addSession(t *store.Tx, s teleplay.Session) (_ teleplay.Session, err error)
 }
 
 // Session returns the login session with this id, even if the session has ended.
-func (ls Logins) Session(ctx context.Context, id int32) (s teleplay.Session, err error) {
-	err = ls.DB.Read(ctx, "read login session", func(t *store.Tx) error {
-		s, err = ReadSession(t, id)
-		return err
+func (ls Logins) Session(ctx context.Context, id int32) (teleplay.Session, error) {
+	return store.Read(ctx, ls.DB, "read login session", func(t *store.Tx) (teleplay.Session, error) {
+		return ReadSession(t, id)
 	})
-	return s, err
 }
 
 func ReadSession(t *store.Tx, id int32) (teleplay.Session, error) {
@@ -115,13 +113,11 @@ func (ls Logins) RotateSession(ctx context.Context, id int32, from int, hash []b
 }
 
 // Sessions returns the user's login sessions that have not ended, last used first.
-func (ls Logins) Sessions(ctx context.Context, user int32) (sessions []teleplay.Session, err error) {
-	err = ls.DB.Read(ctx, "list login sessions", func(t *store.Tx) error {
-		sessions, err = store.List(t, scanSession, selectSession+`WHERE user_id = $1 AND revoked_at IS NULL
+func (ls Logins) Sessions(ctx context.Context, user int32) ([]teleplay.Session, error) {
+	return store.Read(ctx, ls.DB, "list login sessions", func(t *store.Tx) ([]teleplay.Session, error) {
+		return store.List(t, scanSession, selectSession+`WHERE user_id = $1 AND revoked_at IS NULL
 			AND expires_at > $2 ORDER BY last_seen DESC, id`, user, sqldb.Time(t.Now))
-		return err
 	})
-	return sessions, err
 }
 
 // EndSession ends a login session of the user. It fails with ErrNotFound if the user has no such

@@ -9,11 +9,9 @@ import (
 
 // TextLanguage returns the tag of the language in which a person or a profile reads TelePlay, or "" if none is chosen.
 func (p Preferences) TextLanguage(ctx context.Context, user int32) (tag string, err error) {
-	err = p.DB.Read(ctx, "read the language of the texts", func(t *store.Tx) error {
-		tag, err = readTextLanguage(t, user)
-		return err
+	return store.Read(ctx, p.DB, "read the language of the texts", func(t *store.Tx) (string, error) {
+		return readTextLanguage(t, user)
 	})
-	return tag, err
 }
 
 // SetTextLanguage stores the choice.

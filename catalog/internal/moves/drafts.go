@@ -1,6 +1,7 @@
 package moves
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -31,9 +32,7 @@ func (m Moves) SaveDraft(ctx context.Context, f teleplay.File, d repost.Draft) (
 		if err := t.Row(`SELECT telegram_id, `+store.NewestPost+` FROM users WHERE id = $1`, f.User).Scan(&note.Owner, &newest); err != nil {
 			return err
 		}
-		if d.Document.After == 0 {
-			d.Document.After = newest
-		}
+		d.Document.After = cmp.Or(d.Document.After, newest)
 		note.Sender, note.Name = note.Owner, f.Name
 		if note.Folders, err = t.FolderPath(f.User, f.Folder); err != nil {
 			return err
@@ -51,7 +50,7 @@ func (m Moves) SaveDraft(ctx context.Context, f teleplay.File, d repost.Draft) (
 
 // Drafts returns the drafts for the posts of a file.
 func (m Moves) Drafts(ctx context.Context, f teleplay.File) ([]repost.Draft, error) {
-	return m.drafts(ctx, m.DB.Dialect.InList("number", "$1"), sqldb.JSONList(numbersOf(f)...))
+	return m.drafts(ctx, m.DB.Dialect.InList("number", "$1"), sqldb.JSONList(teleplay.PostNumbers(f.Posts())...))
 }
 
 // StrayDrafts returns the drafts for which no file waits.
@@ -60,15 +59,11 @@ func (m Moves) StrayDrafts(ctx context.Context) ([]repost.Draft, error) {
 		AND NOT EXISTS (SELECT 1 FROM segments s JOIN moving_files q ON q.file_id = s.file_id WHERE s.channel_message_id = d.number)`)
 }
 
-func (m Moves) drafts(ctx context.Context, condition string, args ...any) (list []repost.Draft, err error) {
-	err = m.DB.Read(ctx, "read the drafts of posts", func(t *store.Tx) error {
-		list, err = store.List(t, func(s store.Scanner) (d repost.Draft, err error) {
-			err = s.Scan(&d.Post, &d.Start, &d.Length, sqldb.AsJSON(&d.Key), &d.Random, sqldb.AsJSON(&d.Document))
-			return d, err
-		}, `SELECT number, start, size, post_key, random_id, document FROM post_drafts d WHERE `+condition, args...)
-		return err
-	})
-	return list, err
+func (m Moves) drafts(ctx context.Context, condition string, args ...any) ([]repost.Draft, error) {
+	return store.ReadList(ctx, m.DB, "read the drafts of posts", func(s store.Scanner) (d repost.Draft, err error) {
+		err = s.Scan(&d.Post, &d.Start, &d.Length, sqldb.AsJSON(&d.Key), &d.Random, sqldb.AsJSON(&d.Document))
+		return d, err
+	}, `SELECT number, start, size, post_key, random_id, document FROM post_drafts d WHERE `+condition, args...)
 }
 
 // DropDraft forgets a draft, and has its post deleted unless a file has it. The message 0 means that there is no post.
@@ -84,11 +79,4 @@ func (m Moves) DropDraft(ctx context.Context, p repost.Posted) error {
 func deleteDraft(t *store.Tx, p repost.Piece) error {
 	_, err := t.Exec(`DELETE FROM post_drafts WHERE number = $1 AND start = $2 AND size = $3`, p.Post, p.Start, p.Length)
 	return err
-}
-
-func numbersOf(f teleplay.File) (numbers []int32) {
-	for _, s := range f.Posts() {
-		numbers = append(numbers, s.Message)
-	}
-	return numbers
 }

@@ -57,10 +57,10 @@ func markFound(t *store.Tx, f teleplay.File) error {
 		return nil
 	}
 	var found []teleplay.Post
-	for _, number := range numbersOf(f) {
+	for _, number := range teleplay.PostNumbers(f.Posts()) {
 		found = append(found, teleplay.Post{Update: teleplay.Update{Message: number, Media: &teleplay.Media{}}})
 	}
-	return tasks.MarkMissing(t, found, t.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(numbersOf(f)...))
+	return tasks.MarkMissing(t, found, t.DB.Dialect.InList("channel_message_id", "$1"), sqldb.JSONList(teleplay.PostNumbers(f.Posts())...))
 }
 
 func adopt(t *store.Tx, f teleplay.File, made []repost.Posted) error {

@@ -69,11 +69,9 @@ func (m Moves) Refresh(ctx context.Context) error {
 
 // Enqueue queues files for posting again, also if they count as lost.
 func (m Moves) Enqueue(ctx context.Context, files ...int32) error {
-	return m.DB.Write(ctx, "ask to send files again", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO moving_files (file_id, former) SELECT id, false FROM files WHERE `+t.DB.Dialect.InList("id", "$1")+`
+	return store.Exec(ctx, m.DB, "ask to send files again",
+		`INSERT INTO moving_files (file_id, former) SELECT id, false FROM files WHERE `+m.DB.Dialect.InList("id", "$1")+`
 			ON CONFLICT (file_id) DO UPDATE SET lost = false`, sqldb.JSONList(files...))
-		return err
-	})
 }
 
 // Waiting returns the ids of the files that wait, either in the trash or outside it, the oldest first.

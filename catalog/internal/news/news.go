@@ -88,13 +88,11 @@ func addNotice(t *store.Tx, user int32) error {
 }
 
 // Describe returns what a person may be told now about the episodes of these files, ordered by title.
-func (n News) Describe(ctx context.Context, user int32, files []int32) (all []works.News, err error) {
+func (n News) Describe(ctx context.Context, user int32, files []int32) ([]works.News, error) {
 	n.DB.CatchUp(ctx)
-	err = n.DB.Read(ctx, "describe new episodes", func(t *store.Tx) error {
-		all, err = describe(t, user, files)
-		return err
+	return store.Read(ctx, n.DB, "describe new episodes", func(t *store.Tx) ([]works.News, error) {
+		return describe(t, user, files)
 	})
-	return all, err
 }
 
 // getsNews is a condition for the user u.
@@ -160,17 +158,10 @@ func unplayedEpisodes(t *store.Tx, v *store.View, series int32, orders []int64) 
 
 // Wanted reports whether a person wants announcements, which is the default.
 func (n News) Wanted(ctx context.Context, user int32) (wanted bool, err error) {
-	err = n.DB.Read(ctx, "read whether a person wants announcements", func(t *store.Tx) error {
-		wanted, err = t.Exists(`SELECT 1 FROM users WHERE id = $1 AND wants_news`, user)
-		return err
-	})
-	return wanted, err
+	return store.Exists(ctx, n.DB, "read whether a person wants announcements", `SELECT 1 FROM users WHERE id = $1 AND wants_news`, user)
 }
 
 // SetWanted turns a person's announcements on or off. What arrives while they are off is never announced.
 func (n News) SetWanted(ctx context.Context, user int32, wanted bool) error {
-	return n.DB.Write(ctx, "store whether a person wants announcements", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE users SET wants_news = $2 WHERE id = $1`, user, wanted)
-		return err
-	})
+	return store.Exec(ctx, n.DB, "store whether a person wants announcements", `UPDATE users SET wants_news = $2 WHERE id = $1`, user, wanted)
 }

@@ -11,10 +11,7 @@ import (
 
 // Alerts returns what SetAlerts has stored last, or the zero value.
 func (n Nodes) Alerts(ctx context.Context) (s alerts.State, err error) {
-	var text string
-	err = n.DB.Read(ctx, "read the known problems", func(t *store.Tx) error {
-		return t.Row(`SELECT COALESCE((SELECT state FROM alerts), '{}')`).Scan(&text)
-	})
+	text, err := store.ReadValue[string](ctx, n.DB, "read the known problems", `SELECT COALESCE((SELECT state FROM alerts), '{}')`)
 	if err == nil {
 		err = json.Unmarshal([]byte(text), &s)
 	}

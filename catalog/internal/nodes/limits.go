@@ -11,12 +11,8 @@ type Limit struct{ Name, Value string }
 
 // Limits returns all that were ever chosen.
 func (n Nodes) Limits(ctx context.Context) (list []Limit, err error) {
-	err = n.DB.Read(ctx, "read the limits for background traffic", func(t *store.Tx) error {
-		scan := func(row store.Scanner) (l Limit, err error) { err = row.Scan(&l.Name, &l.Value); return l, err }
-		list, err = store.List(t, scan, `SELECT name, value FROM line_limits ORDER BY name`)
-		return err
-	})
-	return list, err
+	scan := func(row store.Scanner) (l Limit, err error) { err = row.Scan(&l.Name, &l.Value); return l, err }
+	return store.ReadList(ctx, n.DB, "read the limits for background traffic", scan, `SELECT name, value FROM line_limits ORDER BY name`)
 }
 
 // SetLimit stores a choice. It is urgent, because a restored library downloads all kept files again, perhaps on a metered line.

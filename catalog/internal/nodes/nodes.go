@@ -45,12 +45,8 @@ func (n Nodes) AddInvitation(ctx context.Context, tokenHash, site string, life t
 }
 
 // OpenInvitations returns those that still work, the oldest first.
-func (n Nodes) OpenInvitations(ctx context.Context) (list []machines.Invitation, err error) {
-	err = n.DB.Read(ctx, "list the invitations", func(t *store.Tx) error {
-		list, err = openInvitations(t)
-		return err
-	})
-	return list, err
+func (n Nodes) OpenInvitations(ctx context.Context) ([]machines.Invitation, error) {
+	return store.Read(ctx, n.DB, "list the invitations", openInvitations)
 }
 
 func openInvitations(t *store.Tx) ([]machines.Invitation, error) {
@@ -107,13 +103,9 @@ func (n Nodes) AddRemoved(ctx context.Context, r machines.Removed) error {
 }
 
 // Removed returns all removed nodes.
-func (n Nodes) Removed(ctx context.Context) (list []machines.Removed, err error) {
-	err = n.DB.Read(ctx, "list the removed nodes", func(t *store.Tx) error {
-		list, err = store.List(t, func(s store.Scanner) (r machines.Removed, err error) {
-			err = s.Scan(&r.Node, &r.Address)
-			return r, err
-		}, `SELECT node, address FROM removed_nodes ORDER BY node`)
-		return err
-	})
-	return list, err
+func (n Nodes) Removed(ctx context.Context) ([]machines.Removed, error) {
+	return store.ReadList(ctx, n.DB, "list the removed nodes", func(s store.Scanner) (r machines.Removed, err error) {
+		err = s.Scan(&r.Node, &r.Address)
+		return r, err
+	}, `SELECT node, address FROM removed_nodes ORDER BY node`)
 }

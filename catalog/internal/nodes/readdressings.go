@@ -10,10 +10,7 @@ import (
 
 // NoteReaddressing stores what an invitation changes. The use of any invitation deletes these notes, because it shows that the addresses work.
 func (n Nodes) NoteReaddressing(ctx context.Context, invitation int32, r machines.Readdressing) error {
-	return n.DB.Write(ctx, "note the addresses of an invitation", func(t *store.Tx) error {
-		_, err := t.Exec(`UPDATE invitations SET readdressing = $2 WHERE id = $1`, invitation, sqldb.AsJSON(&r))
-		return err
-	})
+	return store.Exec(ctx, n.DB, "note the addresses of an invitation", `UPDATE invitations SET readdressing = $2 WHERE id = $1`, invitation, sqldb.AsJSON(&r))
 }
 
 // UndoReaddressings calls undo with the notes that no open invitation needs, the oldest first, if there are any. It deletes them unless undo fails.

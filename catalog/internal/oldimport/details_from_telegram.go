@@ -1,6 +1,7 @@
 package oldimport
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -25,9 +26,7 @@ func (im Importer) Complete(ctx context.Context, user, file int32, m teleplay.Me
 		if f.Placeholder == nil {
 			f.Placeholder = m.Placeholder
 		}
-		if f.Duration == 0 {
-			f.Duration = m.Duration
-		}
+		f.Duration = cmp.Or(f.Duration, m.Duration)
 		if f.Width == 0 || f.Height == 0 {
 			f.Width, f.Height = m.Width, m.Height
 		}

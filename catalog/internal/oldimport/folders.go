@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -56,10 +57,7 @@ func (i *importRun) importFolders(ctx context.Context) error {
 // folder moves to the root folder if its parent does not exist or belongs to another user. If
 // folders are inside each other in a ring, one of them moves to the root folder.
 func parentsFirst(folders []*oldFolder) []*oldFolder {
-	byID := map[int64]*oldFolder{}
-	for _, f := range folders {
-		byID[f.id] = f
-	}
+	byID := slicesx.ByKey(folders, func(f *oldFolder) int64 { return f.id })
 	seen := map[*oldFolder]bool{}
 	var sorted []*oldFolder
 	for _, f := range folders {

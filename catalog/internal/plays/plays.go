@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // Tx is a transaction of the catalog.
@@ -87,10 +88,7 @@ func (t Tables) read(condition string, args ...any) (map[int32][]progress.Play, 
 func (t Tables) Latest(user int32, works ...int32) (map[int32]progress.Play, error) {
 	found, err := t.read(`p.id IN (SELECT (SELECT n.id FROM plays n WHERE n.work_id = w.id AND n.user_id = $1 ORDER BY n.updated_at DESC, n.id DESC LIMIT 1)
 		FROM works w WHERE `+t.Dialect.InList("w.id", "$2")+`)`, user, sqldb.JSONList(works...))
-	latest := map[int32]progress.Play{}
-	for _, p := range found[user] {
-		latest[p.Work] = p
-	}
+	latest := slicesx.ByKey(found[user], func(p progress.Play) int32 { return p.Work })
 	return latest, err
 }
 

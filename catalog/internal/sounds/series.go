@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // SeriesOf returns the series whose episodes have any of these posts. It may repeat one.
@@ -56,10 +57,7 @@ func (s Sounds) Episodes(ctx context.Context, series int32) (files []skips.File,
 		if err != nil {
 			return err
 		}
-		bare := map[int32]store.BareFile{}
-		for _, f := range list {
-			bare[f.ID] = f
-		}
+		bare := slicesx.ByKey(list, func(f store.BareFile) int32 { return f.ID })
 		files, err = store.List(t, func(s store.Scanner) (f skips.File, err error) {
 			var resultKey, soundKey string
 			err = s.Scan(&f.ID, &f.Season, &f.Number, &f.Last, &f.Order, &resultKey, sqldb.AsJSON(&f.Result), &soundKey, &f.Known, &f.Complete)

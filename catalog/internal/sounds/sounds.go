@@ -42,10 +42,8 @@ func (s Sounds) SetResult(ctx context.Context, f teleplay.File, r skips.Result) 
 
 // Sound returns the sound of a file's present bytes, or nil if none is stored or it cannot be decoded.
 func (s Sounds) Sound(ctx context.Context, f teleplay.File) (*skips.Sound, error) {
-	var b []byte
-	err := s.DB.Read(ctx, "read the fingerprint of an episode", func(t *store.Tx) error {
-		return t.Row(`SELECT (SELECT sound FROM episode_sounds WHERE file_id = $1 AND bytes_key = $2)`, f.ID, bytesKey(f)).Scan(&b)
-	})
+	b, err := store.ReadValue[[]byte](ctx, s.DB, "read the fingerprint of an episode",
+		`SELECT (SELECT sound FROM episode_sounds WHERE file_id = $1 AND bytes_key = $2)`, f.ID, bytesKey(f))
 	sound := new(skips.Sound)
 	if err != nil || gob.NewDecoder(bytes.NewReader(b)).Decode(sound) != nil {
 		return nil, err

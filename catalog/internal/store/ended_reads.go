@@ -15,11 +15,7 @@ import (
 // A replaced file is in the trash, but counts as being in its old place, so that it plays to its end.
 // The reasons tell whether a file exists, so the ids must not come from a client.
 func (d *DB) EndedReads(ctx context.Context, user, folder int32, ids []int32) (ended map[int32]teleplay.AccessEnd, err error) {
-	err = d.Read(ctx, "check open files", func(t *Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = d.Read(ctx, "check open files", WithView(user, func(t *Tx, v *View) error {
 		files, err := List(t, func(s Scanner) (f readFile, err error) {
 			err = s.Scan(&f.ID, &f.Owner, (*sqldb.NullID)(&f.Folder), &f.ForChild, (*sqldb.Time)(&f.deleted), &f.replaced)
 			return f, err
@@ -39,23 +35,19 @@ func (d *DB) EndedReads(ctx context.Context, user, folder int32, ids []int32) (e
 			}
 		}
 		return nil
-	})
+	}))
 	return ended, err
 }
 
 // ReplacedFile returns a file that is in the trash because another one has taken its place. The caller must ask EndedReads
 // whether the user may read it.
 func (d *DB) ReplacedFile(ctx context.Context, user, id int32) (f teleplay.File, err error) {
-	err = d.Read(ctx, "read replaced file", func(t *Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = d.Read(ctx, "read replaced file", WithView(user, func(t *Tx, v *View) error {
 		f, err = ScanFile(t.Row(v.SelectFile()+`WHERE f.id = $2 AND f.replaced_at = f.deleted_at`, user, id))
 		p, _ := v.Shared(f.Folder)
 		f.Share = p.Share
 		return sqldb.MapNoRows(err, NoFile)
-	})
+	}))
 	return f, err
 }
 

@@ -107,11 +107,9 @@ func (d *DB) Events(ctx context.Context, user int32, after int64, limit int) (ev
 
 // Rev returns the number of the user's newest event; 0 = the user has no events.
 func (d *DB) Rev(ctx context.Context, user int32) (rev int64, err error) {
-	err = d.Read(ctx, "read number of the newest event", func(t *Tx) error {
-		rev, err = t.Rev(user)
-		return err
+	return Read(ctx, d, "read number of the newest event", func(t *Tx) (int64, error) {
+		return t.Rev(user)
 	})
-	return rev, err
 }
 
 func (t *Tx) Rev(user int32) (rev int64, err error) {

@@ -20,12 +20,10 @@ func ScanFolder(s Scanner) (f teleplay.Folder, err error) {
 	return f, err
 }
 
-func (d *DB) Folder(ctx context.Context, user, id int32) (f teleplay.Folder, err error) {
-	err = d.Read(ctx, "read folder", func(t *Tx) error {
-		f, err = t.Folder(user, id)
-		return err
+func (d *DB) Folder(ctx context.Context, user, id int32) (teleplay.Folder, error) {
+	return Read(ctx, d, "read folder", func(t *Tx) (teleplay.Folder, error) {
+		return t.Folder(user, id)
 	})
-	return f, err
 }
 
 func (t *Tx) Folder(user, id int32) (f teleplay.Folder, err error) {

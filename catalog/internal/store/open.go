@@ -73,9 +73,7 @@ func (o *Options) SetDefaults() {
 	if o.Rand == nil {
 		o.Rand = rand.Reader
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	if o.KnownEpoch == nil {
 		o.KnownEpoch = func() uint64 { return 0 }
 	}

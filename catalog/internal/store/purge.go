@@ -41,10 +41,7 @@ func (d *DB) EmptyTrash(ctx context.Context, user int32) error {
 	if err := d.purge(ctx, user, BeforeAll, time.Time(newest), ""); err != nil {
 		return err
 	}
-	return d.Write(ctx, "empty trash", func(t *Tx) error {
-		_, err := t.Exec(`DELETE FROM restored_trash WHERE user_id = $1`, user)
-		return err
-	})
+	return Exec(ctx, d, "empty trash", `DELETE FROM restored_trash WHERE user_id = $1`, user)
 }
 
 // Purge deletes for good, batch by batch, the files and folders that a user has moved to the trash
@@ -217,18 +214,13 @@ func (d *DB) purgeFolder(ctx context.Context, user int32, remove func(*Tx) error
 // ChannelDeletes returns the ids of messages that the bot must still delete from the storage
 // channel, the longest waiting first.
 func (d *DB) ChannelDeletes(ctx context.Context, limit int) (messages []int32, err error) {
-	err = d.Read(ctx, "list messages to delete from the storage channel", func(t *Tx) error {
-		messages, err = List(t, ScanID, `SELECT message FROM channel_deletes WHERE channel = `+deletesChannel+` ORDER BY due_at, message LIMIT $1`, limit)
-		return err
-	})
-	return messages, err
+	return ReadList(ctx, d, "list messages to delete from the storage channel",
+		ScanID, `SELECT message FROM channel_deletes WHERE channel = `+deletesChannel+` ORDER BY due_at, message LIMIT $1`, limit)
 }
 
 // ChannelDeleted records that the bot has deleted these messages from the storage channel, so that
 // ChannelDeletes no longer returns them.
 func (d *DB) ChannelDeleted(ctx context.Context, messages []int32) error {
-	return d.Write(ctx, "record messages deleted from the storage channel", func(t *Tx) error {
-		_, err := t.Exec(`DELETE FROM channel_deletes WHERE `+d.Dialect.InList("message", "$1"), sqldb.JSONList(messages...))
-		return err
-	})
+	return Exec(ctx, d, "record messages deleted from the storage channel",
+		`DELETE FROM channel_deletes WHERE `+d.Dialect.InList("message", "$1"), sqldb.JSONList(messages...))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -22,12 +23,10 @@ const (
 )
 
 // Shares returns the shares of a folder of the user. A share for everybody comes first.
-func (d *DB) Shares(ctx context.Context, user, folder int32) (shares []teleplay.Share, err error) {
-	err = d.Read(ctx, "list shares", func(t *Tx) error {
-		shares, err = t.SharesOf(user, folder)
-		return err
+func (d *DB) Shares(ctx context.Context, user, folder int32) ([]teleplay.Share, error) {
+	return Read(ctx, d, "list shares", func(t *Tx) ([]teleplay.Share, error) {
+		return t.SharesOf(user, folder)
 	})
-	return shares, err
 }
 
 func (t *Tx) SharesOf(user, folder int32) ([]teleplay.Share, error) {
@@ -77,11 +76,8 @@ func (t *Tx) CheckShares(user int32, shares []teleplay.Share) error {
 	return nil
 }
 
-func membersOf(shares []teleplay.Share) (members []int32) {
-	for _, s := range shares {
-		members = append(members, s.Member)
-	}
-	return members
+func membersOf(shares []teleplay.Share) []int32 {
+	return slicesx.Map(shares, func(s teleplay.Share) int32 { return s.Member })
 }
 
 func (t *Tx) SetShares(user, folder int32, shares []teleplay.Share) error {

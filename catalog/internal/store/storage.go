@@ -29,12 +29,10 @@ const (
 const StorageMigration = 46
 
 // Storage returns the library's storage channels. It is empty before Bind.
-func (d *DB) Storage(ctx context.Context) (s posts.Storage, err error) {
-	err = d.Read(ctx, "read the storage channels", func(t *Tx) error {
-		s, err = t.Storage()
-		return err
+func (d *DB) Storage(ctx context.Context) (posts.Storage, error) {
+	return Read(ctx, d, "read the storage channels", func(t *Tx) (posts.Storage, error) {
+		return t.Storage()
 	})
-	return s, err
 }
 
 // Storage does what DB.Storage does.

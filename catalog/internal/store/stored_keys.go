@@ -43,10 +43,7 @@ func (d *DB) RefreshKeys(ctx context.Context) error {
 			}
 		}
 	}
-	if err := d.Write(ctx, "store the version of the keys", func(t *Tx) error {
-		_, err := t.Exec(`UPDATE stored_keys SET version = $1`, keysVersion)
-		return err
-	}); err != nil {
+	if err := Exec(ctx, d, "store the version of the keys", `UPDATE stored_keys SET version = $1`, keysVersion); err != nil {
 		return err
 	}
 	if hasFiles {

@@ -337,11 +337,7 @@ func (d *DB) TrackFiles(ctx context.Context, user, id int32) ([]teleplay.File, e
 // TrackFilesByVideo is TrackFiles for many files, such as the versions of a film. It fails unless the user sees all of them.
 func (d *DB) TrackFilesByVideo(ctx context.Context, user int32, ids []int32) (byVideo map[int32][]teleplay.File, err error) {
 	d.CatchUp(ctx)
-	err = d.Read(ctx, "list subtitles", func(t *Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = d.Read(ctx, "list subtitles", WithView(user, func(t *Tx, v *View) error {
 		seen, err := v.SeenOf(t, ids)
 		if err != nil || len(seen) < len(Union(ids)) {
 			return cmp.Or[error](err, teleplay.Fail(teleplay.ErrNotFound, "", NoFile))
@@ -362,7 +358,7 @@ func (d *DB) TrackFilesByVideo(ctx context.Context, user int32, ids []int32) (by
 			}
 		}
 		return err
-	})
+	}))
 	return byVideo, err
 }
 

@@ -24,12 +24,8 @@ func (t *Tx) TrashTime() time.Time {
 // ConfirmTrashTimes lets the time in the trash begin now for what was deleted while the trusted time was unknown, because the
 // node's clock may have been slow then. A clock that is even ahead of the trusted time was not.
 func (d *DB) ConfirmTrashTimes(ctx context.Context, trusted time.Time) error {
-	var times []time.Time
-	err := d.Read(ctx, "read the unconfirmed times of deletions", func(t *Tx) (err error) {
-		scan := func(s Scanner) (at time.Time, err error) { err = s.Scan((*sqldb.Time)(&at)); return at, err }
-		times, err = List(t, scan, `SELECT deleted_at FROM unconfirmed_times ORDER BY 1 DESC`)
-		return err
-	})
+	scan := func(s Scanner) (at time.Time, err error) { err = s.Scan((*sqldb.Time)(&at)); return at, err }
+	times, err := ReadList(ctx, d, "read the unconfirmed times of deletions", scan, `SELECT deleted_at FROM unconfirmed_times ORDER BY 1 DESC`)
 	for i := 0; i < len(times) && err == nil; i++ {
 		at, now := times[i], trusted.Add(-time.Duration(i)*time.Millisecond) // equal times would make one item of two
 		err = d.Write(ctx, "confirm the time of a deletion", func(t *Tx) error {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -154,12 +155,7 @@ const (
 // waitForRetry waits until a transaction may try a locked table again, and returns false if ctx
 // ends first. If it returns true, the caller must release lockRetries after the attempt.
 func (d *DB) waitForRetry(ctx context.Context) bool {
-	select {
-	case <-time.After(lockPause):
-		return d.lockRetries.Acquire(ctx, 1) == nil
-	case <-ctx.Done():
-		return false
-	}
+	return sleep.For(ctx, lockPause) == nil && d.lockRetries.Acquire(ctx, 1) == nil
 }
 
 func (d *DB) tryTx(wait, ctx context.Context, pool *sql.DB, f func(*Tx) error, resetTimeout func()) (err error) {

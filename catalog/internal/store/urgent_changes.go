@@ -110,18 +110,12 @@ func (t *Tx) noteRaised(owner int32, files []int32) error {
 
 // UnsavedChanges returns 0 if the newest backup has all urgent changes. Otherwise it returns a number for ChangesSaved.
 func (d *DB) UnsavedChanges(ctx context.Context) (last int64, err error) {
-	err = d.Read(ctx, "look for urgent changes", func(t *Tx) error {
-		return t.Row(`SELECT coalesce(max(urgent_changes), 0) FROM backups WHERE urgent_changes > saved_changes`).Scan(&last)
-	})
-	return last, err
+	return ReadValue[int64](ctx, d, "look for urgent changes", `SELECT coalesce(max(urgent_changes), 0) FROM backups WHERE urgent_changes > saved_changes`)
 }
 
 // ChangesSaved records that a backup was made after UnsavedChanges had returned last.
 func (d *DB) ChangesSaved(ctx context.Context, last int64) error {
-	return d.Write(ctx, "record that urgent changes are in a backup", func(t *Tx) error {
-		_, err := t.Exec(`UPDATE backups SET saved_changes = $1 WHERE saved_changes < $1`, last)
-		return err
-	})
+	return Exec(ctx, d, "record that urgent changes are in a backup", `UPDATE backups SET saved_changes = $1 WHERE saved_changes < $1`, last)
 }
 
 // NoteSettings records an urgent change if the settings in the backups are no longer those with which the last leader has
@@ -131,11 +125,8 @@ func (d *DB) NoteSettings(ctx context.Context, settings map[string]string) error
 	if err != nil {
 		return err
 	}
-	return d.Write(ctx, "compare the settings with those in the backups", func(t *Tx) error {
-		_, err := t.Exec(`UPDATE backups SET settings_hash = $1, urgent_changes = urgent_changes + 1
-			WHERE settings_hash <> $1`, fmt.Sprintf("%x", sha256.Sum256(text)))
-		return err
-	})
+	return Exec(ctx, d, "compare the settings with those in the backups", `UPDATE backups SET settings_hash = $1, urgent_changes = urgent_changes + 1
+		WHERE settings_hash <> $1`, fmt.Sprintf("%x", sha256.Sum256(text)))
 }
 
 // AddBackupState makes the secret of the recovery key, unless the library has one.

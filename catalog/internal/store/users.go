@@ -103,10 +103,7 @@ const maxOtherUsers = 1000
 // OtherUsers returns the users that a user can share a folder with, sorted by name. If there are more than
 // maxOtherUsers, it returns those who were active last. It also returns users who are no longer allowed.
 func (d *DB) OtherUsers(ctx context.Context, user int32) (users []teleplay.User, err error) {
-	err = d.Read(ctx, "list other users", func(t *Tx) error {
-		users, err = List(t, ScanUser, SelectUser+`WHERE id <> $1 ORDER BY last_active DESC, id LIMIT $2`, user, maxOtherUsers)
-		return err
-	})
+	users, err = ReadList(ctx, d, "list other users", ScanUser, SelectUser+`WHERE id <> $1 ORDER BY last_active DESC, id LIMIT $2`, user, maxOtherUsers)
 	keys := map[int32][]byte{}
 	for _, u := range users {
 		keys[u.ID] = SortKey(u.Name())
@@ -142,15 +139,11 @@ func (t *Tx) ownerName(user, owner int32) (string, error) {
 
 // Usage returns the number and the total size of the user's files of each kind. Files in the trash
 // are counted separately.
-func (d *DB) Usage(ctx context.Context, user int32) (usage []teleplay.Usage, err error) {
-	err = d.Read(ctx, "read number and size of the user's files", func(t *Tx) error {
-		usage, err = List(t, func(s Scanner) (u teleplay.Usage, err error) {
-			err = s.Scan(&u.Kind, &u.Trashed, &u.Files, &u.Size)
-			return u, err
-		}, `SELECT file_type, trashed, files, size FROM kinds WHERE user_id = $1 AND files > 0 ORDER BY 1, 2`, user)
-		return err
-	})
-	return usage, err
+func (d *DB) Usage(ctx context.Context, user int32) ([]teleplay.Usage, error) {
+	return ReadList(ctx, d, "read number and size of the user's files", func(s Scanner) (u teleplay.Usage, err error) {
+		err = s.Scan(&u.Kind, &u.Trashed, &u.Files, &u.Size)
+		return u, err
+	}, `SELECT file_type, trashed, files, size FROM kinds WHERE user_id = $1 AND files > 0 ORDER BY 1, 2`, user)
 }
 
 // AllowedUsers returns the users u who meet a condition, and may use the library.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -106,10 +107,7 @@ func (v *View) hideEvents(t *Tx, events []teleplay.Event) (complete bool, err er
 	if v.Child == nil {
 		return !slices.ContainsFunc(events, func(e teleplay.Event) bool { return e.ID == 0 }), nil
 	}
-	var ids []int32
-	for _, e := range events {
-		ids = append(ids, e.ID)
-	}
+	ids := slicesx.Map(events, func(e teleplay.Event) int32 { return e.ID })
 	seen := map[string][]int32{}
 	if seen["file"], err = v.SeenOf(t, ids); err != nil {
 		return false, err

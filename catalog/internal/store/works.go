@@ -83,11 +83,8 @@ func (d *DB) Regroup(ctx context.Context) error {
 	defer d.regroup.inBulk.Store(false)
 	var done []FolderRef // a large unit is grouped only once, even if it keeps changing
 	for first := true; ; first = false {
-		var due backlog
-		if err := d.Read(ctx, "look for files to group", func(t *Tx) (err error) {
-			due, err = t.groupingBacklog()
-			return err
-		}); err != nil {
+		due, err := Read(ctx, d, "look for files to group", (*Tx).groupingBacklog)
+		if err != nil {
 			return err
 		}
 		d.regroup.inBulk.Store(due.more && !first)
@@ -135,10 +132,8 @@ func (d *DB) RunGrouping(ctx context.Context) {
 
 // markAllAfterUpgrade marks all folders as changed if another version of the rules has grouped their files.
 func (d *DB) markAllAfterUpgrade(ctx context.Context) error {
-	var stored int
-	if err := d.Read(ctx, "read the version of the stored works", func(t *Tx) error {
-		return t.Row(`SELECT works_version FROM stored_keys`).Scan(&stored)
-	}); err != nil || stored == works.Version {
+	stored, err := ReadValue[int](ctx, d, "read the version of the stored works", `SELECT works_version FROM stored_keys`)
+	if err != nil || stored == works.Version {
 		return err
 	}
 	return d.Write(ctx, "mark all folders for grouping", func(t *Tx) error {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/plays"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -137,11 +138,7 @@ func (u unit) scanFile(s Scanner) (f storedFile, err error) {
 }
 
 func inputOf(files []storedFile) []works.File {
-	input := make([]works.File, len(files))
-	for i, f := range files {
-		input[i] = f.File
-	}
-	return input
+	return slicesx.Map(files, func(f storedFile) works.File { return f.File })
 }
 
 // placeChanges returns how the places of files must change, if the rules give them these.
@@ -260,10 +257,7 @@ func (t *Tx) UpdateGroupedFiles(owner int32, rows [][]any, set, condition string
 		if err != nil {
 			return err
 		}
-		ids := make([]any, len(batch))
-		for i, row := range batch {
-			ids[i] = row[0]
-		}
+		ids := slicesx.Map(batch, func(row []any) any { return row[0] })
 		// Without statistics, PostgreSQL needs the ids to find the files. The cast hides them from SQLite, which would otherwise
 		// read all rows for each file.
 		d := t.DB.Dialect

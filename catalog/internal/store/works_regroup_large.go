@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -55,10 +56,7 @@ func (t *Tx) dropLargeUnits(owner int32, folders []int32) error {
 	if len(folders) == 0 {
 		return nil
 	}
-	var ids []int32
-	for _, id := range folders {
-		ids = append(ids, FolderRef{owner, id}.unitID())
-	}
+	ids := slicesx.Map(folders, func(id int32) int32 { return FolderRef{owner, id}.unitID() })
 	dropped, err := List(t, ScanID, `DELETE FROM large_units WHERE `+t.DB.Dialect.InList("id", "$1")+` RETURNING id`, sqldb.JSONList(ids...))
 	if err != nil || len(dropped) == 0 {
 		return err

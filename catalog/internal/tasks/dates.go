@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/photodate"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -100,10 +101,7 @@ func passDates(t *store.Tx, file int32, photo string) error {
 // takeDate gives a file the date of its best source. A name that several files have is no source.
 func takeDate(t *store.Tx, f teleplay.File) error {
 	names := slices.DeleteFunc(photodate.Sources(f.Name), func(name string) bool { return !f.Taken.IsZero() && !photodate.Corrects(name) })
-	var keys []any
-	for _, name := range names {
-		keys = append(keys, store.FileSortKey(name))
-	}
+	keys := slicesx.Map(names, func(name string) any { return store.FileSortKey(name) })
 	found, err := filesBeside(t, f, `taken_at IS NOT NULL AND name_sort IN (`+sqldb.Placeholders(3, len(keys))+`)`, keys...)
 	for _, name := range names {
 		sources := slices.DeleteFunc(slices.Clone(found), func(s teleplay.File) bool { return store.NameKey(s.Name) != store.NameKey(name) })

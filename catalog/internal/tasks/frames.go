@@ -20,11 +20,9 @@ type Frames struct{ DB *store.DB }
 // Wanted reports whether a film has no thumbnail, and the node expects none from Telegram. If Telegram then has none
 // after all, Tasks.SetThumb gives the job its task again.
 func (fr Frames) Wanted(ctx context.Context, file int32) (wanted bool, err error) {
-	err = fr.DB.Read(ctx, "look for a thumbnail", func(t *store.Tx) error {
-		wanted, err = wantsFrame(t, file)
-		return err
+	return store.Read(ctx, fr.DB, "look for a thumbnail", func(t *store.Tx) (bool, error) {
+		return wantsFrame(t, file)
 	})
-	return wanted, err
 }
 
 // Store stores a frame if it is still wanted. Like one from an app, it can be replaced by the owner and by Telegram's thumbnail.

@@ -31,12 +31,9 @@ func (c PostChecks) Round(ctx context.Context) (began time.Time, next int32, err
 
 // SetRound stores when the last comparison of all posts began, and with which post it continues; 0 = it has ended.
 func (c PostChecks) SetRound(ctx context.Context, began time.Time, next int32) error {
-	return c.DB.Write(ctx, "store the position of the comparison with the storage channel", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO post_round VALUES (1, $1, $2)
-			ON CONFLICT (id) DO UPDATE SET began_at = excluded.began_at, next_post = excluded.next_post`,
-			sqldb.Time(began), next)
-		return err
-	})
+	return store.Exec(ctx, c.DB, "store the position of the comparison with the storage channel", `INSERT INTO post_round VALUES (1, $1, $2)
+		ON CONFLICT (id) DO UPDATE SET began_at = excluded.began_at, next_post = excluded.next_post`,
+		sqldb.Time(began), next)
 }
 
 // PostsFrom returns the numbers of the first n posts of files and segments from the number first on, also of those in the

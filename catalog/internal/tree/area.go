@@ -3,6 +3,8 @@ package tree
 import (
 	"cmp"
 	"slices"
+
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // Area is a part of a tree. It ignores folders that the tree lacks.
@@ -171,9 +173,5 @@ func (f *Folder) NewestFolders(n int) (ids []int32, since int64) {
 }
 
 func IDs(positions []Position) []int32 {
-	ids := make([]int32, len(positions))
-	for i, p := range positions {
-		ids[i] = p.ID
-	}
-	return ids
+	return slicesx.Map(positions, func(p Position) int32 { return p.ID })
 }

@@ -74,15 +74,13 @@ func deleteAbandonedPost(t *store.Tx, document int64, message int32) error {
 type AbandonedDocuments struct{ DB *store.DB }
 
 // Due returns up to limit documents that can no longer get a post. They have only an ID and After.
-func (a AbandonedDocuments) Due(ctx context.Context, limit int) (documents []teleplay.UploadedDocument, err error) {
-	err = a.DB.Read(ctx, "list the documents of dropped uploads", func(t *store.Tx) error {
-		documents, err = store.List(t, func(s store.Scanner) (d teleplay.UploadedDocument, err error) {
+func (a AbandonedDocuments) Due(ctx context.Context, limit int) ([]teleplay.UploadedDocument, error) {
+	return store.Read(ctx, a.DB, "list the documents of dropped uploads", func(t *store.Tx) ([]teleplay.UploadedDocument, error) {
+		return store.List(t, func(s store.Scanner) (d teleplay.UploadedDocument, err error) {
 			err = s.Scan(&d.ID, &d.After)
 			return d, err
 		}, `SELECT document, after_message FROM abandoned_documents WHERE due_at <= $1 ORDER BY due_at, document LIMIT $2`, sqldb.Time(t.Now), limit)
-		return err
 	})
-	return documents, err
 }
 
 // Resolve forgets a document, and has its post deleted; 0 = it has none.

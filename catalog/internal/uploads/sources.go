@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/store"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -80,10 +81,7 @@ func noteUnsafe(t *store.Tx, results []sources.Result) error {
 	if err != nil {
 		return err
 	}
-	var ids []int32
-	for _, r := range results {
-		ids = append(ids, r.File)
-	}
+	ids := slicesx.Map(results, func(r sources.Result) int32 { return r.File })
 	answers, err := t.WhereAre(m, ids)
 	for i, r := range results {
 		results[i].Unsafe = r.State == sources.Present && answers[r.File].Reach != whereabouts.InTelegram
@@ -189,10 +187,7 @@ func lookUpSources(t *store.Tx, user, folder int32, files []sources.File, moves 
 	if err := l.noteKept(); err != nil {
 		return nil, err
 	}
-	queries := make([]sources.Query, len(l.files))
-	for i, f := range l.files {
-		queries[i] = l.query(f)
-	}
+	queries := slicesx.Map(l.files, l.query)
 	for i, decision := range sources.Match(queries) {
 		l.files[i].Decision = decision
 	}

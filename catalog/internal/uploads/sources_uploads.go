@@ -182,10 +182,7 @@ func (s *sourcedUpload) storeInFoundFile(posted teleplay.Upload) (teleplay.File,
 		}
 		return f, s.Announce(f.User, "file", "changed", f.ID)
 	}
-	var posts []int32
-	for _, p := range postsOf(posted) {
-		posts = append(posts, p.Message)
-	}
+	posts := teleplay.PostNumbers(postsOf(posted))
 	if err := s.Tx.DeleteUnusedPosts(posts); err != nil {
 		return teleplay.File{}, err
 	}

@@ -166,21 +166,17 @@ func readUpload(t *store.Tx, user, id int32) (teleplay.ResumableUpload, error) {
 }
 
 // Upload returns an upload of the user.
-func (us Uploads) Upload(ctx context.Context, user, id int32) (u teleplay.ResumableUpload, err error) {
-	err = us.DB.Read(ctx, "read upload", func(t *store.Tx) error {
-		u, err = readUpload(t, user, id)
-		return err
+func (us Uploads) Upload(ctx context.Context, user, id int32) (teleplay.ResumableUpload, error) {
+	return store.Read(ctx, us.DB, "read upload", func(t *store.Tx) (teleplay.ResumableUpload, error) {
+		return readUpload(t, user, id)
 	})
-	return u, err
 }
 
 // UnfinishedUploads returns the uploads that the user can continue, the most recent one first.
-func (us Uploads) UnfinishedUploads(ctx context.Context, user int32) (uploads []teleplay.ResumableUpload, err error) {
-	err = us.DB.Read(ctx, "list uploads", func(t *store.Tx) error {
-		uploads, err = store.List(t, scanUpload(t.Now), selectUpload+`AND file_id IS NULL ORDER BY expires_at DESC, id`, user, sqldb.Time(t.Now))
-		return err
+func (us Uploads) UnfinishedUploads(ctx context.Context, user int32) ([]teleplay.ResumableUpload, error) {
+	return store.Read(ctx, us.DB, "list uploads", func(t *store.Tx) ([]teleplay.ResumableUpload, error) {
+		return store.List(t, scanUpload(t.Now), selectUpload+`AND file_id IS NULL ORDER BY expires_at DESC, id`, user, sqldb.Time(t.Now))
 	})
-	return uploads, err
 }
 
 // SaveUpload stores Received, Random, Document, Segments and Parts of an unfinished upload, and extends its life. If the

@@ -130,11 +130,7 @@ func taskFiles(t *store.Tx, owner, work int32) ([]details.File, error) {
 // Picture returns a picture of a work that the user sees. For the picture of an episode, the user must see its file.
 // A picture from a file has the age of that file.
 func (d Details) Picture(ctx context.Context, user, work int32, name string) (picture teleplay.Thumb, err error) {
-	err = d.DB.Read(ctx, "read a picture of a work", func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err = d.DB.Read(ctx, "read a picture of a work", store.WithView(user, func(t *store.Tx, v *store.View) error {
 		sees, err := v.SeesWork(t, work)
 		if file, notOfFile := strconv.ParseInt(strings.TrimPrefix(name, "file"), 10, 32); sees && err == nil && notOfFile == nil {
 			var files []teleplay.File
@@ -155,7 +151,7 @@ func (d Details) Picture(ctx context.Context, user, work int32, name string) (pi
 				AND `+v.Forbids()+`)`, work, name).Scan(&picture.ETag, &picture.Bytes)
 		}
 		return sqldb.MapNoRows(err, "There is no such picture.")
-	})
+	}))
 	return picture, err
 }
 

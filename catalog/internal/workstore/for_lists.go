@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/lists"
@@ -110,9 +111,7 @@ func Collection(t *store.Tx, v *store.View, id int32) (name string, ids []int32,
 		return "", nil, err
 	}
 	slices.SortFunc(list, order.compare)
-	for _, w := range list {
-		ids = append(ids, w.id)
-	}
+	ids = slicesx.Map(list, func(w *indexedWork) int32 { return w.id })
 	err = t.Row(`SELECT collection FROM work_details WHERE work_id = $1`, ids[0]).Scan(&name)
 	return name, ids, err
 }

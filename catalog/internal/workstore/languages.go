@@ -13,12 +13,10 @@ import (
 type Languages struct{ DB *store.DB }
 
 // Of returns the languages that a user prefers, or the zero value if the user has chosen none.
-func (l Languages) Of(ctx context.Context, user int32) (found playback.Languages, err error) {
-	err = l.DB.Read(ctx, "read languages", func(t *store.Tx) error {
-		found, err = preferredLanguages(t, user)
-		return err
+func (l Languages) Of(ctx context.Context, user int32) (playback.Languages, error) {
+	return store.Read(ctx, l.DB, "read languages", func(t *store.Tx) (playback.Languages, error) {
+		return preferredLanguages(t, user)
 	})
-	return found, err
 }
 
 func preferredLanguages(t *store.Tx, user int32) (found playback.Languages, err error) {
@@ -31,12 +29,9 @@ func preferredLanguages(t *store.Tx, user int32) (found playback.Languages, err 
 
 // Set replaces the languages of a user. The codes must come from playback.CleanLanguages.
 func (l Languages) Set(ctx context.Context, user int32, to playback.Languages) error {
-	return l.DB.Write(ctx, "set languages", func(t *store.Tx) error {
-		_, err := t.Exec(`INSERT INTO languages (user_id, audio, subtitles, subtitle_mode) VALUES ($1, $2, $3, $4)
-			ON CONFLICT (user_id) DO UPDATE SET audio = excluded.audio, subtitles = excluded.subtitles, subtitle_mode = excluded.subtitle_mode`,
-			user, strings.Join(to.Audio, " "), strings.Join(to.Subtitles, " "), string(to.Mode))
-		return err
-	})
+	return store.Exec(ctx, l.DB, "set languages", `INSERT INTO languages (user_id, audio, subtitles, subtitle_mode) VALUES ($1, $2, $3, $4)
+		ON CONFLICT (user_id) DO UPDATE SET audio = excluded.audio, subtitles = excluded.subtitles, subtitle_mode = excluded.subtitle_mode`,
+		user, strings.Join(to.Audio, " "), strings.Join(to.Subtitles, " "), string(to.Mode))
 }
 
 // OfSeries returns what a user has chosen for a series, or the zero value.

@@ -37,13 +37,9 @@ type workReader struct {
 // read groups the latest changes, so that callers see their own, and then runs f in a read transaction.
 func (l Lists) read(ctx context.Context, what string, user int32, f func(workReader) error) error {
 	l.DB.CatchUp(ctx)
-	return l.DB.Read(ctx, what, func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	return l.DB.Read(ctx, what, store.WithView(user, func(t *store.Tx, v *store.View) error {
 		return f(workReader{t: t, view: v})
-	})
+	}))
 }
 
 // workCursor is a position in a list of works. Without an ID, it is the start of the list.

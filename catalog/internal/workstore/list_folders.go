@@ -2,11 +2,13 @@ package workstore
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/teleplay/teleplay/catalog/internal/browse"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -29,10 +31,7 @@ func (l Lists) FilmsIn(ctx context.Context, user int32, folders []teleplay.Folde
 		if err != nil {
 			return err
 		}
-		var ids []int32
-		for _, id := range workOf {
-			ids = append(ids, id)
-		}
+		ids := slices.Collect(maps.Values(workOf))
 		rows, err := store.List(r.t, scanListedWork, `SELECT `+workColumns+` FROM works w
 			WHERE `+r.t.DB.Dialect.InList("w.id", "$1")+` AND w.kind = 'film'`, sqldb.JSONList(ids...))
 		if err == nil {
@@ -42,10 +41,7 @@ func (l Lists) FilmsIn(ctx context.Context, user int32, folders []teleplay.Folde
 			return err
 		}
 		found, err := r.complete(rows)
-		byID := map[int32]works.Work{}
-		for _, w := range found {
-			byID[w.ID] = w
-		}
+		byID := slicesx.ByKey(found, func(w works.Work) int32 { return w.ID })
 		films = map[int32]works.Work{}
 		for folder, id := range workOf {
 			if w, seen := byID[id]; seen {

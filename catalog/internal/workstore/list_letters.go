@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -26,9 +27,7 @@ var (
 
 func newAlphabet(letters string) alphabet {
 	a := alphabet{letters: strings.Split(letters, "")}
-	for _, letter := range a.letters {
-		a.keys = append(a.keys, store.SortKey(letter))
-	}
+	a.keys = slicesx.Map(a.letters, store.SortKey)
 	return a
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -90,10 +91,7 @@ func (r workReader) addOutlines(all map[int32]works.Outline, ids []int32, privat
 		return err
 	}
 	views = slices.DeleteFunc(views, func(w works.View) bool { return len(files[w.ID]) == 0 })
-	rows := make([]works.Work, len(views))
-	for i, w := range views {
-		rows[i] = w.Work
-	}
+	rows := slicesx.Map(views, func(w works.View) works.Work { return w.Work })
 	if rows, err = r.summarizeFrom(files, rows...); err != nil {
 		return err
 	}

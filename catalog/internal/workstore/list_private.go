@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog/internal/fulltext"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -33,9 +34,7 @@ func (w *indexedWork) bare(name works.Name, seen []store.Playable) *indexedWork 
 	b.text = fulltext.Texts(b.title, b.artist)
 	b.sketch = fulltext.SketchOf(b.text)
 	for _, f := range seen {
-		if f.Added.After(b.added) {
-			b.added = f.Added
-		}
+		b.added = teleplay.Later(b.added, f.Added)
 	}
 	return b
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/teleplay/teleplay/catalog/internal/progress"
 	"github.com/teleplay/teleplay/catalog/internal/sqldb"
 	"github.com/teleplay/teleplay/catalog/internal/store"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -134,10 +135,7 @@ func (r workReader) complete(rows []works.Work) ([]works.Work, error) {
 }
 
 func (r workReader) addPlay(rows []works.Work) error {
-	var play []int32
-	for _, w := range rows {
-		play = append(play, w.Play.ID)
-	}
+	play := slicesx.Map(rows, func(w works.Work) int32 { return w.Play.ID })
 	files, err := r.view.FilesByID(r.t, play)
 	for i := range rows {
 		rows[i].Play = files[rows[i].Play.ID]

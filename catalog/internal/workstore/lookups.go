@@ -16,12 +16,8 @@ import (
 type Lookups struct{ DB *store.DB }
 
 // Settings returns the settings of the library. Look-ups are off until they are set.
-func (l Lookups) Settings(ctx context.Context) (s lookup.Settings, err error) {
-	err = l.DB.Read(ctx, "read the settings of look-ups", func(t *store.Tx) (err error) {
-		s, err = lookupSettings(t)
-		return err
-	})
-	return s, err
+func (l Lookups) Settings(ctx context.Context) (lookup.Settings, error) {
+	return store.Read(ctx, l.DB, "read the settings of look-ups", lookupSettings)
 }
 
 func lookupSettings(t *store.Tx) (s lookup.Settings, err error) {
@@ -64,12 +60,10 @@ func lookUpAgain(t *store.Tx, condition string, args ...any) error {
 }
 
 // Consent returns what the user allows. It leaves out folders in the trash.
-func (l Lookups) Consent(ctx context.Context, user int32) (c lookup.Consent, err error) {
-	err = l.DB.Read(ctx, "read which works may be looked up", func(t *store.Tx) (err error) {
-		c, err = lookupConsent(t, user)
-		return err
+func (l Lookups) Consent(ctx context.Context, user int32) (lookup.Consent, error) {
+	return store.Read(ctx, l.DB, "read which works may be looked up", func(t *store.Tx) (lookup.Consent, error) {
+		return lookupConsent(t, user)
 	})
-	return c, err
 }
 
 func lookupConsent(t *store.Tx, user int32) (c lookup.Consent, err error) {
@@ -117,12 +111,10 @@ func (l Lookups) SetConsent(ctx context.Context, user int32, c lookup.Consent) e
 }
 
 // Work returns a work of the user. It fails with ErrOwnerOnly if the user only sees it.
-func (l Lookups) Work(ctx context.Context, user, id int32) (w lookup.Work, err error) {
-	err = l.DB.Read(ctx, "read whether a work may be looked up", func(t *store.Tx) (err error) {
-		w, err = lookupWork(t, user, id)
-		return err
+func (l Lookups) Work(ctx context.Context, user, id int32) (lookup.Work, error) {
+	return store.Read(ctx, l.DB, "read whether a work may be looked up", func(t *store.Tx) (lookup.Work, error) {
+		return lookupWork(t, user, id)
 	})
-	return w, err
 }
 
 func lookupWork(t *store.Tx, user, id int32) (w lookup.Work, err error) {

@@ -26,13 +26,9 @@ const selectWorkTitles = `w.title, w.name, coalesce(d.original_title, ''), w.art
 // readWithIndex is read for functions that search.
 func (l Lists) readWithIndex(ctx context.Context, what string, user int32, f func(workReader) error) error {
 	l.DB.CatchUp(ctx)
-	return browse.ReadWithIndex(ctx, l.DB, what, user, func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	return browse.ReadWithIndex(ctx, l.DB, what, user, store.WithView(user, func(t *store.Tx, v *store.View) error {
 		return f(workReader{t: t, view: v})
-	})
+	}))
 }
 
 // needsForgiving reports whether a search must be repeated with one wrong letter in each word. It must not if the user

@@ -141,16 +141,12 @@ func (r workReader) tasteOnPlaying(f teleplay.File) (*taste, error) {
 func (sq Sequences) RememberVersion(ctx context.Context, user, id int32) error {
 	var f teleplay.File
 	var shown *taste
-	err := sq.DB.Read(ctx, "compare a version with the offered one", func(t *store.Tx) error {
-		v, err := t.View(user)
-		if err != nil {
-			return err
-		}
+	err := sq.DB.Read(ctx, "compare a version with the offered one", store.WithView(user, func(t *store.Tx, v *store.View) (err error) {
 		if f, err = t.File(user, id); err == nil {
 			shown, err = workReader{t: t, view: v}.tasteOnPlaying(f)
 		}
 		return err
-	})
+	}))
 	if err != nil || shown == nil {
 		return err
 	}
