@@ -142,9 +142,7 @@ func (w *world) addBot(b bot) (bot, error) {
 		if b.DC != 0 && !slices.Contains(w.dcs, b.DC) {
 			return invalid("there is no DC %d", b.DC)
 		}
-		if b.ChannelRole == "" {
-			b.ChannelRole = roleAdmin
-		}
+		b.ChannelRole = cmp.Or(b.ChannelRole, roleAdmin)
 		if b.Rights == nil {
 			b.Rights = allRights()
 		}

@@ -3,6 +3,7 @@ package fake
 import (
 	"context"
 	"encoding/binary"
+	"maps"
 	"net/url"
 	"strings"
 	"time"
@@ -56,11 +57,7 @@ func (w *world) press(ctx context.Context, userID, botID int64, p press) (pressV
 // sendCallbackQuery tells the bot that the user has pressed a button under the message with the
 // given id.
 func (w *world) sendCallbackQuery(userID, botID int64, id int32, data []byte) *callbackQuery {
-	for n, old := range w.callbackQueries {
-		if !w.now().Before(old.until) {
-			delete(w.callbackQueries, n)
-		}
-	}
+	maps.DeleteFunc(w.callbackQueries, func(_ int64, old *callbackQuery) bool { return !w.now().Before(old.until) })
 	q := &callbackQuery{
 		id:   int64(binary.LittleEndian.Uint64(w.secret("query", w.db.counters.rows["reset"], w.next("query")))>>1) | 1<<61,
 		user: userID, bot: botID, message: id, data: data, until: w.now().Add(time.Duration(w.settings().QueryLife)),

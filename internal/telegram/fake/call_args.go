@@ -24,77 +24,16 @@ type callArgs struct {
 	chat        int64
 }
 
-// parseCallArgs reads the arguments of an RPC call that the call log, the limits and the faults
-// need. It returns nil if they need none, or if the request cannot be decoded.
-func parseCallArgs(method uint32, body []byte) *callArgs {
-	b := &bin.Buffer{Buf: body}
-	switch method {
-	case tg.UploadGetFileRequestTypeID:
-		var r tg.UploadGetFileRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		a := &callArgs{Offset: &r.Offset, Limit: r.Limit, invalidPart: checkPart(r.Offset, r.Limit, r.Precise) != nil}
-		switch l := r.Location.(type) {
-		case *tg.InputDocumentFileLocation:
-			a.Document, a.Thumb, a.Channel = l.ID, l.ThumbSize, referenceChannel(l.FileReference)
-		case *tg.InputPhotoFileLocation:
-			a.Document, a.Thumb, a.Channel = l.ID, l.ThumbSize, referenceChannel(l.FileReference)
-		}
-		return a
-	case tg.UploadSaveFilePartRequestTypeID:
-		var r tg.UploadSaveFilePartRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		return &callArgs{partBytes: len(r.Bytes)}
-	case tg.UploadSaveBigFilePartRequestTypeID:
-		var r tg.UploadSaveBigFilePartRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		return &callArgs{partBytes: len(r.Bytes)}
-	case tg.MessagesForwardMessagesRequestTypeID:
-		var r tg.MessagesForwardMessagesRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		a := sendArgs(r.ToPeer, len(r.ID))
-		a.IDs = r.ID
-		for _, id := range r.RandomID {
-			a.RandomIDs = append(a.RandomIDs, strconv.FormatInt(id, 10))
-		}
-		return a
-	case tg.MessagesSendMessageRequestTypeID:
-		var r tg.MessagesSendMessageRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		return sendArgs(r.Peer, 1)
-	case tg.MessagesSendMediaRequestTypeID:
-		var r tg.MessagesSendMediaRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		return sendArgs(r.Peer, 1)
-	case tg.MessagesSendMultiMediaRequestTypeID:
-		var r tg.MessagesSendMultiMediaRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		return sendArgs(r.Peer, len(r.MultiMedia))
-	case tg.MessagesEditMessageRequestTypeID:
-		var r tg.MessagesEditMessageRequest
-		if r.Decode(b) != nil {
-			return nil
-		}
-		return sendArgs(r.Peer, 1)
-	}
-	return parseChannelArgs(method, b)
-}
-
-// channelRequests has the other methods that name a channel, each with a function that returns an empty request.
-var channelRequests = map[uint32]func() bin.Decoder{
+// requestsWithArgs has the methods that have callArgs, each with a function that returns an empty request.
+var requestsWithArgs = map[uint32]func() bin.Decoder{
+	tg.UploadGetFileRequestTypeID:               func() bin.Decoder { return &tg.UploadGetFileRequest{} },
+	tg.UploadSaveFilePartRequestTypeID:          func() bin.Decoder { return &tg.UploadSaveFilePartRequest{} },
+	tg.UploadSaveBigFilePartRequestTypeID:       func() bin.Decoder { return &tg.UploadSaveBigFilePartRequest{} },
+	tg.MessagesForwardMessagesRequestTypeID:     func() bin.Decoder { return &tg.MessagesForwardMessagesRequest{} },
+	tg.MessagesSendMessageRequestTypeID:         func() bin.Decoder { return &tg.MessagesSendMessageRequest{} },
+	tg.MessagesSendMediaRequestTypeID:           func() bin.Decoder { return &tg.MessagesSendMediaRequest{} },
+	tg.MessagesSendMultiMediaRequestTypeID:      func() bin.Decoder { return &tg.MessagesSendMultiMediaRequest{} },
+	tg.MessagesEditMessageRequestTypeID:         func() bin.Decoder { return &tg.MessagesEditMessageRequest{} },
 	tg.ChannelsGetChannelsRequestTypeID:         func() bin.Decoder { return &tg.ChannelsGetChannelsRequest{} },
 	tg.ChannelsGetFullChannelRequestTypeID:      func() bin.Decoder { return &tg.ChannelsGetFullChannelRequest{} },
 	tg.ChannelsGetParticipantRequestTypeID:      func() bin.Decoder { return &tg.ChannelsGetParticipantRequest{} },
@@ -107,16 +46,52 @@ var channelRequests = map[uint32]func() bin.Decoder{
 	tg.MessagesSetTypingRequestTypeID:           func() bin.Decoder { return &tg.MessagesSetTypingRequest{} },
 }
 
-// parseChannelArgs is parseCallArgs for the methods of channelRequests.
-func parseChannelArgs(method uint32, b *bin.Buffer) *callArgs {
-	newRequest, ok := channelRequests[method]
+// parseCallArgs reads the arguments of an RPC call that the call log, the limits and the faults
+// need. It returns nil if they need none, or if the request cannot be decoded.
+func parseCallArgs(method uint32, body []byte) *callArgs {
+	newRequest, ok := requestsWithArgs[method]
 	if !ok {
 		return nil
 	}
 	request := newRequest()
-	if request.Decode(b) != nil {
+	if request.Decode(&bin.Buffer{Buf: body}) != nil {
 		return nil
 	}
+	switch r := request.(type) {
+	case *tg.UploadGetFileRequest:
+		a := &callArgs{Offset: &r.Offset, Limit: r.Limit, invalidPart: checkPart(r.Offset, r.Limit, r.Precise) != nil}
+		switch l := r.Location.(type) {
+		case *tg.InputDocumentFileLocation:
+			a.Document, a.Thumb, a.Channel = l.ID, l.ThumbSize, referenceChannel(l.FileReference)
+		case *tg.InputPhotoFileLocation:
+			a.Document, a.Thumb, a.Channel = l.ID, l.ThumbSize, referenceChannel(l.FileReference)
+		}
+		return a
+	case *tg.UploadSaveFilePartRequest:
+		return &callArgs{partBytes: len(r.Bytes)}
+	case *tg.UploadSaveBigFilePartRequest:
+		return &callArgs{partBytes: len(r.Bytes)}
+	case *tg.MessagesForwardMessagesRequest:
+		a := sendArgs(r.ToPeer, len(r.ID))
+		a.IDs = r.ID
+		for _, id := range r.RandomID {
+			a.RandomIDs = append(a.RandomIDs, strconv.FormatInt(id, 10))
+		}
+		return a
+	case *tg.MessagesSendMessageRequest:
+		return sendArgs(r.Peer, 1)
+	case *tg.MessagesSendMediaRequest:
+		return sendArgs(r.Peer, 1)
+	case *tg.MessagesSendMultiMediaRequest:
+		return sendArgs(r.Peer, len(r.MultiMedia))
+	case *tg.MessagesEditMessageRequest:
+		return sendArgs(r.Peer, 1)
+	}
+	return channelArgs(request)
+}
+
+// channelArgs returns the arguments of the other requests, which name a channel.
+func channelArgs(request bin.Decoder) *callArgs {
 	var channel any
 	var readIDs int
 	switch r := request.(type) {

@@ -16,6 +16,7 @@ import (
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/crypto"
 	"github.com/gotd/td/proto"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // conn is one connection of a client, by TCP or in memory. One goroutine reads and decrypts
@@ -211,7 +212,7 @@ func (c *conn) send(f *frame) {
 	c.queue = append(c.queue, f)
 	c.pendingBytes += len(f.buf)
 	c.mu.Unlock()
-	signal(c.wake)
+	sleep.Wake(c.wake)
 }
 
 func (c *conn) queuedFrames() int {

@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // sessionsKept is how many entries of closed connections the log of GET /sessions keeps at least.
@@ -111,9 +113,7 @@ func (l *sessionLog) list(account int64, open *bool) []sessionView {
 	l.mu.Lock()
 	list := append([]sessionView{}, l.past...)
 	l.mu.Unlock()
-	for _, e := range l.opened() {
-		list = append(list, e.view())
-	}
+	list = append(list, slicesx.Map(l.opened(), (*sessionEntry).view)...)
 	list = slices.DeleteFunc(list, func(v sessionView) bool {
 		return (account != 0 && v.Account != account) || (open != nil && *open != (v.Closed == nil))
 	})

@@ -63,6 +63,9 @@ type action func(r *http.Request) (any, error)
 // empty is the response body {} of control API calls that return nothing.
 type empty struct{}
 
+// jsonObject is a response that needs no type of its own.
+type jsonObject = map[string]any
+
 // actionHandler returns an HTTP handler that runs an action of the control API. If the action
 // succeeds, the response has the given status.
 func (s *Server) actionHandler(status int, a action) http.HandlerFunc {

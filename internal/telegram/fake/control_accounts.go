@@ -14,28 +14,10 @@ func (s *Server) accountRoutes(mux *http.ServeMux) {
 			return nil, err
 		}
 		list := slices.DeleteFunc(s.world.users(), func(u user) bool { return u.ID <= after })
-		return struct {
-			Users []user `json:"users"`
-		}{list[:min(limit, len(list))]}, nil
+		return jsonObject{"users": list[:min(limit, len(list))]}, nil
 	}))
-	mux.Handle("POST /v1/users", s.created(func(r *http.Request) (any, error) {
-		u, err := decodeBody[user](r)
-		if err != nil {
-			return nil, err
-		}
-		return s.world.addUser(u)
-	}))
-	mux.Handle("PATCH /v1/users/{user}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "user")
-		if err != nil {
-			return nil, err
-		}
-		patch, err := readBody(r)
-		if err != nil {
-			return nil, err
-		}
-		return s.world.changeUser(id, patch)
-	}))
+	mux.Handle("POST /v1/users", s.created(withBody(s.world.addUser)))
+	mux.Handle("PATCH /v1/users/{user}", s.ok(withIDAndPatch("user", s.world.changeUser)))
 	mux.Handle("POST /v1/bots", s.created(func(r *http.Request) (any, error) {
 		b, err := decodeBody[struct {
 			Username    string   `json:"username"`
@@ -49,15 +31,5 @@ func (s *Server) accountRoutes(mux *http.ServeMux) {
 		}
 		return s.world.addBot(bot{Username: b.Username, Token: b.Token, DC: b.DC, ChannelRole: b.ChannelRole, Rights: b.Rights})
 	}))
-	mux.Handle("PATCH /v1/bots/{bot}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "bot")
-		if err != nil {
-			return nil, err
-		}
-		patch, err := readBody(r)
-		if err != nil {
-			return nil, err
-		}
-		return s.world.changeBot(id, patch)
-	}))
+	mux.Handle("PATCH /v1/bots/{bot}", s.ok(withIDAndPatch("bot", s.world.changeBot)))
 }

@@ -2,6 +2,7 @@ package fake
 
 import (
 	"bytes"
+	"cmp"
 	"encoding"
 	"encoding/json"
 	"errors"
@@ -12,6 +13,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // decodeBody reads the JSON object in a request's body into a T. An empty body counts as an empty
@@ -129,10 +132,7 @@ func decodeError(err error) error {
 	var t *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &t):
-		what := t.Field
-		if what == "" {
-			what = "the body"
-		}
+		what := cmp.Or(t.Field, "the body")
 		return invalid("the request's body has a value of the wrong type: %s must be %s, not %s", what, jsonType(t.Type), withArticle(t.Value))
 	case strings.Contains(err.Error(), ",string struct tag"):
 		return invalid(`the body is not what the call takes: ids are decimal strings, like "42"`)
@@ -181,3 +181,6 @@ func withArticle(value string) string {
 	}
 	return value // no article, because encoding/json writes for example "number 1.5" or "bool"
 }
+
+// countTrue counts the fields that a request has given.
+func countTrue(given ...bool) int { return slicesx.Count(given, func(is bool) bool { return is }) }

@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"cmp"
 	"math"
 	"net/http"
 	"time"
@@ -24,17 +25,13 @@ func (s *Server) chatRoutes(mux *http.ServeMux) {
 // withChat returns an action that reads the ids of the user and the bot of a private chat from the
 // request's path and passes them to f.
 func withChat(f func(r *http.Request, user, bot int64) (any, error)) action {
-	return func(r *http.Request) (any, error) {
-		user, err := pathID(r, "user")
-		if err != nil {
-			return nil, err
-		}
+	return withID("user", func(r *http.Request, user int64) (any, error) {
 		bot, err := pathID(r, "bot")
 		if err != nil {
 			return nil, err
 		}
 		return f(r, user, bot)
-	}
+	})
 }
 
 func (s *Server) readChat(r *http.Request, user, bot int64) (any, error) {
@@ -105,20 +102,13 @@ func (s *Server) pressButton(r *http.Request, user, bot int64) (any, error) {
 	if (p.Row == nil) != (p.Column == nil) {
 		return nil, invalid("the fields row and column must be given together")
 	}
-	named := 0
-	for _, given := range []bool{p.Text != nil, p.Data != nil, p.Row != nil} {
-		if given {
-			named++
-		}
-	}
+	named := countTrue(p.Text != nil, p.Data != nil, p.Row != nil)
 	if named != 1 {
 		return nil, invalid("name the button to press by exactly one of these: text, data, or row and column")
 	}
 	if wait := time.Duration(p.Wait); wait < 0 || wait > maxWait {
 		return nil, invalid("the field wait must be a duration up to 60s")
 	}
-	if p.Wait == 0 {
-		p.Wait = jsonDuration(defaultPressWait)
-	}
+	p.Wait = cmp.Or(p.Wait, jsonDuration(defaultPressWait))
 	return s.world.press(r.Context(), user, bot, p)
 }

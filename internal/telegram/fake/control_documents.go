@@ -19,13 +19,9 @@ func (s *Server) documentRoutes(mux *http.ServeMux) {
 		}
 		writeJSON(w, http.StatusCreated, made)
 	})
-	mux.Handle("GET /v1/documents/{document}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "document")
-		if err != nil {
-			return nil, err
-		}
+	mux.Handle("GET /v1/documents/{document}", s.ok(withID("document", func(_ *http.Request, id int64) (any, error) {
 		return s.world.documentByID(id)
-	}))
+	})))
 	mux.Handle("POST /v1/uploads/expire", s.ok(s.world.expirePart))
 	mux.HandleFunc("GET /v1/documents/{document}/bytes", s.documentBytes)
 }

@@ -26,33 +26,9 @@ func (s *Server) keyRoutes(mux *http.ServeMux) {
 		id := crypto.Key(value).WithID().IntID()
 		return keyView{Key: value[:], ID: hexID(id), Salt: strconv.FormatInt(salt, 10)}, nil
 	}))
-	mux.Handle("POST /v1/keys/drop", s.ok(func(r *http.Request) (any, error) {
-		f, err := decodeBody[filter](r)
-		if err != nil {
-			return nil, err
-		}
-		return struct {
-			Dropped int `json:"dropped"`
-		}{s.dropKeys(f)}, nil
-	}))
-	mux.Handle("POST /v1/keys/duplicate", s.ok(func(r *http.Request) (any, error) {
-		f, err := decodeBody[filter](r)
-		if err != nil {
-			return nil, err
-		}
-		return struct {
-			Duplicated int `json:"duplicated"`
-		}{s.duplicateKeys(f)}, nil
-	}))
-	mux.Handle("POST /v1/sessions/forget", s.ok(func(r *http.Request) (any, error) {
-		f, err := decodeBody[filter](r)
-		if err != nil {
-			return nil, err
-		}
-		return struct {
-			Forgotten int `json:"forgotten"`
-		}{s.forgetSessions(f)}, nil
-	}))
+	mux.Handle("POST /v1/keys/drop", s.ok(withFilter("dropped", s.dropKeys)))
+	mux.Handle("POST /v1/keys/duplicate", s.ok(withFilter("duplicated", s.duplicateKeys)))
+	mux.Handle("POST /v1/sessions/forget", s.ok(withFilter("forgotten", s.forgetSessions)))
 	mux.Handle("POST /v1/sessions/revoke", s.ok(func(r *http.Request) (any, error) {
 		f, err := decodeBody[struct {
 			filter
@@ -62,9 +38,7 @@ func (s *Server) keyRoutes(mux *http.ServeMux) {
 			return nil, err
 		}
 		n, err := s.revoke(f.filter, f.Error)
-		return struct {
-			Revoked int `json:"revoked"`
-		}{n}, err
+		return jsonObject{"revoked": n}, err
 	}))
 }
 

@@ -5,16 +5,10 @@ import "net/http"
 // memberRoutes adds the control API calls that list and change the members of a channel.
 func (s *Server) memberRoutes(mux *http.ServeMux) {
 	const members = "/v1/channels/{channel}/members"
-	mux.Handle("GET "+members, s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "channel")
-		if err != nil {
-			return nil, err
-		}
+	mux.Handle("GET "+members, s.ok(withID("channel", func(_ *http.Request, id int64) (any, error) {
 		list, err := s.world.listMembers(id)
-		return struct {
-			Members []memberView `json:"members"`
-		}{list}, err
-	}))
+		return jsonObject{"members": list}, err
+	})))
 	mux.Handle("PUT "+members+"/{account}", s.ok(changeInChannel(func(r *http.Request, id int64, option changeOption) (any, error) {
 		account, err := pathID(r, "account")
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -12,31 +13,23 @@ import (
 // of DCs, and reset or stall connections.
 func (s *Server) networkRoutes(mux *http.ServeMux) {
 	mux.Handle("GET /v1/network", s.ok(func(*http.Request) (any, error) { return s.network.view(), nil }))
-	mux.Handle("PATCH /v1/network", s.ok(func(r *http.Request) (any, error) {
-		patch, err := readBody(r)
-		if err != nil {
-			return nil, err
-		}
+	mux.Handle("PATCH /v1/network", s.ok(withPatch(func(patch []byte) (any, error) {
 		view, err := s.network.patch(patch)
 		if err != nil {
 			return nil, err
 		}
 		for _, c := range s.openConns() {
-			signal(c.wake) // the goroutine that sends the connection's queued frames must use the new network settings at once
+			sleep.Wake(c.wake) // the goroutine that sends the connection's queued frames must use the new network settings at once
 		}
 		return view, nil
-	}))
-	mux.Handle("PUT /v1/dcs/{dc}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "dc")
-		if err != nil {
-			return nil, err
-		}
+	})))
+	mux.Handle("PUT /v1/dcs/{dc}", s.ok(withID("dc", func(r *http.Request, id int64) (any, error) {
 		o, err := decodeBody[outage](r)
 		if err != nil {
 			return nil, err
 		}
 		return empty{}, s.setOutage(r.Context(), int(id), o)
-	}))
+	})))
 	noCall := s.ok(func(r *http.Request) (any, error) {
 		return nil, teleplay.Fail(teleplay.ErrNotFound, "", fmt.Sprintf(
 			"the control API has no call %s %s; PUT /v1/dcs/{id} turns a DC on or off, and GET /v1/info lists the DCs",
@@ -44,15 +37,7 @@ func (s *Server) networkRoutes(mux *http.ServeMux) {
 	})
 	mux.Handle("/v1/dcs", noCall)
 	mux.Handle("/v1/dcs/", noCall)
-	mux.Handle("POST /v1/connections/reset", s.ok(func(r *http.Request) (any, error) {
-		f, err := decodeBody[filter](r)
-		if err != nil {
-			return nil, err
-		}
-		return struct {
-			Closed int `json:"closed"`
-		}{s.resetConnections(f)}, nil
-	}))
+	mux.Handle("POST /v1/connections/reset", s.ok(withFilter("closed", s.resetConnections)))
 	mux.Handle("POST /v1/connections/stall", s.ok(func(r *http.Request) (any, error) {
 		f, err := decodeBody[struct {
 			filter
@@ -64,8 +49,6 @@ func (s *Server) networkRoutes(mux *http.ServeMux) {
 		if f.For <= 0 {
 			return nil, invalid("the field for must say for how long no bytes flow over the connections, like \"20s\"")
 		}
-		return struct {
-			Stalled int `json:"stalled"`
-		}{s.stallConnections(f.filter, time.Duration(f.For))}, nil
+		return jsonObject{"stalled": s.stallConnections(f.filter, time.Duration(f.For))}, nil
 	}))
 }

@@ -12,21 +12,9 @@ func (s *Server) settingRoutes(mux *http.ServeMux) {
 	mux.Handle("GET /v1/settings", s.ok(func(*http.Request) (any, error) {
 		return s.world.currentSettings(), nil
 	}))
-	mux.Handle("PATCH /v1/settings", s.ok(func(r *http.Request) (any, error) {
-		patch, err := readBody(r)
-		if err != nil {
-			return nil, err
-		}
-		return s.world.changeSettings(patch)
-	}))
+	mux.Handle("PATCH /v1/settings", s.ok(withPatch(s.world.changeSettings)))
 	mux.Handle("GET /v1/limits", s.ok(func(*http.Request) (any, error) { return s.limits.current(), nil }))
-	mux.Handle("PATCH /v1/limits", s.ok(func(r *http.Request) (any, error) {
-		patch, err := readBody(r)
-		if err != nil {
-			return nil, err
-		}
-		return s.limits.patch(patch)
-	}))
+	mux.Handle("PATCH /v1/limits", s.ok(withPatch(s.limits.patch)))
 	mux.Handle("GET /v1/clock", s.ok(func(*http.Request) (any, error) { return s.clock.view(), nil }))
 	mux.Handle("PUT /v1/clock", s.ok(func(r *http.Request) (any, error) {
 		want, err := decodeBody[struct {
@@ -50,9 +38,7 @@ func (s *Server) settingRoutes(mux *http.ServeMux) {
 			return nil, err
 		}
 		n, err := s.world.expireReferences(which.Account, which.Document)
-		return struct {
-			Expired int `json:"expired"`
-		}{n}, err
+		return jsonObject{"expired": n}, err
 	}))
 	mux.Handle("POST /v1/reset", s.ok(func(r *http.Request) (any, error) {
 		if _, err := decodeBody[empty](r); err != nil {
@@ -104,33 +90,17 @@ func version() string {
 
 func (s *Server) faultRoutes(mux *http.ServeMux) {
 	mux.Handle("GET /v1/faults", s.ok(func(*http.Request) (any, error) {
-		return struct {
-			Faults []fault `json:"faults"`
-		}{s.faults.all()}, nil
+		return jsonObject{"faults": s.faults.all()}, nil
 	}))
-	mux.Handle("POST /v1/faults", s.created(func(r *http.Request) (any, error) {
-		f, err := decodeBody[faultSpec](r)
-		if err != nil {
-			return nil, err
-		}
-		return s.addFault(f)
-	}))
+	mux.Handle("POST /v1/faults", s.created(withBody(s.addFault)))
 	mux.Handle("DELETE /v1/faults", s.ok(func(*http.Request) (any, error) {
 		s.faults.clear()
 		return empty{}, nil
 	}))
-	mux.Handle("GET /v1/faults/{fault}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "fault")
-		if err != nil {
-			return nil, err
-		}
+	mux.Handle("GET /v1/faults/{fault}", s.ok(withID("fault", func(_ *http.Request, id int64) (any, error) {
 		return s.faults.get(id)
-	}))
-	mux.Handle("DELETE /v1/faults/{fault}", s.ok(func(r *http.Request) (any, error) {
-		id, err := pathID(r, "fault")
-		if err != nil {
-			return nil, err
-		}
+	})))
+	mux.Handle("DELETE /v1/faults/{fault}", s.ok(withID("fault", func(_ *http.Request, id int64) (any, error) {
 		return empty{}, s.faults.drop(id)
-	}))
+	})))
 }

@@ -8,13 +8,10 @@ import (
 
 func (s *Server) statsRoutes(mux *http.ServeMux) {
 	mux.Handle("GET /v1/stats", s.ok(func(*http.Request) (any, error) { return s.stats.view(), nil }))
-	mux.Handle("POST /v1/stats/reset", s.ok(func(r *http.Request) (any, error) {
-		if _, err := decodeBody[empty](r); err != nil {
-			return nil, err
-		}
+	mux.Handle("POST /v1/stats/reset", s.ok(withBody(func(empty) (any, error) {
 		s.stats.reset()
 		return empty{}, nil
-	}))
+	})))
 	mux.Handle("GET /v1/sessions", s.ok(s.listSessions))
 	mux.Handle("GET /v1/calls", s.ok(s.listCalls))
 }
@@ -25,9 +22,7 @@ func (s *Server) listSessions(r *http.Request) (any, error) {
 	if err := q.check(); err != nil {
 		return nil, err
 	}
-	return struct {
-		Sessions []sessionView `json:"sessions"`
-	}{s.sessionLog.list(account, open)}, nil
+	return jsonObject{"sessions": s.sessionLog.list(account, open)}, nil
 }
 
 // listCalls returns finished RPC calls for GET /calls. If none matches, it waits for one, at most

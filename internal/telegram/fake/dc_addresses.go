@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // dcEndpoint is one network address of a data centre (DC), as help.getConfig and GET /info list it.
@@ -37,12 +38,8 @@ func (s *Server) addressList() []dcEndpoint {
 // Addr returns host:port of the main address of a DC. It returns "" before the server is ready and
 // if there is no such DC.
 func (s *Server) Addr(dc int) string {
-	for _, a := range s.addressList() {
-		if a.DC == dc {
-			return a.Addr
-		}
-	}
-	return ""
+	a, _ := slicesx.Find(s.addressList(), func(a dcEndpoint) bool { return a.DC == dc })
+	return a.Addr
 }
 
 // addresses returns the addresses of all DCs in the form in which help.getConfig sends them to

@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -95,10 +96,7 @@ func (o *Options) listen(ctx context.Context) (list []dcEndpoint, listeners []ne
 			return nil, nil, err
 		}
 	}
-	advertise := o.Advertise
-	if advertise == "" {
-		advertise = host
-	}
+	advertise := cmp.Or(o.Advertise, host)
 	defer func() {
 		if err != nil {
 			for _, l := range listeners {

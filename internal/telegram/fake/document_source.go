@@ -36,12 +36,7 @@ func (c content) ReadAt(p []byte, off int64) (int, error) {
 // on disk it stores the modification time, so that later changes are noticed.
 func (w *world) readSource(d *document) error {
 	s := d.Source
-	given := 0
-	for _, isSet := range []bool{s.Path != "", s.Seed != nil, s.Blob != ""} {
-		if isSet {
-			given++
-		}
-	}
+	given := countTrue(s.Path != "", s.Seed != nil, s.Blob != "")
 	if given != 1 || (s.Seed == nil && s.Size != 0) {
 		return invalid("a source must have exactly one of path, seed (with size), blob and document_id")
 	}

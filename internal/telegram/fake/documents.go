@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -78,9 +79,7 @@ func (w *world) prepareDocument(m media) (document, error) {
 		Kind: m.Kind, DC: m.DC, FileName: storedName(m.FileName), MIME: m.MIME, Duration: m.Duration, Width: m.Width, Height: m.Height,
 		Title: m.Title, Performer: m.Performer, Date: w.now().Unix(), Source: m.Source,
 	}
-	if d.MIME == "" {
-		d.MIME = defaultMIME[m.Kind]
-	}
+	d.MIME = cmp.Or(d.MIME, defaultMIME[m.Kind])
 	if err := w.readSource(&d); err != nil {
 		return d, err
 	}

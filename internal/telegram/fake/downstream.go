@@ -6,6 +6,8 @@ import (
 	"net"
 	"os"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // downstream sends the queued frames of a connection to the client. It writes bytes to the socket
@@ -128,14 +130,10 @@ func (d *downstream) leave(s Shape, at, now time.Time) {
 		d.c.server.network.downlink.addForeign(now, s.ForeignDown)
 		passed := d.c.server.network.downlink.reserve(at, n, s.Downlink).Add(transferTime(n, s.Downlink))
 		d.heldUntil = passed.Add(-s.queue(s.ForeignDown))
-		if left.Before(passed) {
-			left = passed
-		}
+		left = teleplay.Later(left, passed)
 	}
 	p := segment{b: b[:n], frame: f, at: left.Add(s.RTT/2 + jitter(d.rand, s.Jitter))}
-	if p.at.Before(d.last) {
-		p.at = d.last
-	}
+	p.at = teleplay.Later(p.at, d.last)
 	d.last = p.at
 	d.unsent = b[n:]
 	if n == len(b) {

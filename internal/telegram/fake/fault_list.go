@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -57,11 +58,7 @@ func (l *faultList) add(s faultSpec) fault {
 func (l *faultList) all() []fault {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	list := []fault{}
-	for _, f := range l.list {
-		list = append(list, *f)
-	}
-	return list
+	return slicesx.Map(l.list, func(f *fault) fault { return *f })
 }
 
 func (l *faultList) get(id int64) (fault, error) {

@@ -72,12 +72,7 @@ const (
 // check returns an error if a field of the fault is invalid. It does not check whether the server
 // supports the method.
 func (f *faultSpec) check() error {
-	given := 0
-	for _, is := range []bool{f.Nth != 0, f.Every != 0, f.Probability != nil} {
-		if is {
-			given++
-		}
-	}
+	given := countTrue(f.Nth != 0, f.Every != 0, f.Probability != nil)
 	switch {
 	case f.Method == "":
 		return invalid(`the field method of a fault must be the name of an RPC method, "*" or "ping"`)

@@ -12,6 +12,7 @@ import (
 	"os"
 
 	"github.com/teleplay/teleplay/internal/atomicfile"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // journal stores the fake Telegram's users, messages and files, apart from the files' bytes, in one
@@ -153,10 +154,7 @@ func (j *journal) read(path string) (bool, error) {
 		return false, err
 	}
 	defer f.Close()
-	byName := map[string]anyTable{}
-	for _, t := range j.tables {
-		byName[t.label()] = t
-	}
+	byName := slicesx.ByKey(j.tables, anyTable.label)
 	r := bufio.NewReaderSize(f, 1<<20)
 	for n := 1; ; n++ {
 		line, err := r.ReadBytes('\n')

@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -85,11 +86,7 @@ func (k *authKey) removeSession(s *mtprotoSession, now time.Time) {
 	s.releaseAll()
 	s.mu.Unlock()
 	if len(k.lastMsgIDs) >= k.lastMsgIDsLimit {
-		for id, last := range k.lastMsgIDs {
-			if now.Sub(proto.MessageID(last).Time()) > messageLife {
-				delete(k.lastMsgIDs, id)
-			}
-		}
+		maps.DeleteFunc(k.lastMsgIDs, func(_, last int64) bool { return now.Sub(proto.MessageID(last).Time()) > messageLife })
 		k.lastMsgIDsLimit = max(minSweep, 2*len(k.lastMsgIDs))
 	}
 	if k.lastMsgIDs == nil {

@@ -318,11 +318,7 @@ func (l *limiter) spend(costs []cost) (wait time.Duration) {
 		return wait
 	}
 	if len(l.rates) >= maxIdleRates {
-		for k, at := range l.rates {
-			if !at.After(now.Add(-burst)) {
-				delete(l.rates, k)
-			}
-		}
+		maps.DeleteFunc(l.rates, func(_ rateKey, at time.Time) bool { return !at.After(now.Add(-burst)) })
 	}
 	for _, c := range costs {
 		if c.rate > 0 {

@@ -4,6 +4,8 @@ import (
 	"math"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // The simulated TCP slow start is like that of RFC 6928 and Linux. In the first round trip a
@@ -43,10 +45,7 @@ type sendSchedule struct {
 // next returns when the next byte of the connection may leave the server. since is when that byte
 // was ready to be sent.
 func (l *sendSchedule) next(s Shape, since time.Time) time.Time {
-	at := l.lastSent
-	if at.Before(since) {
-		at = since
-	}
+	at := teleplay.Later(l.lastSent, since)
 	if !s.SlowStart || s.RTT == 0 {
 		l.window = 0
 		return at
@@ -133,9 +132,7 @@ func (l *sharedRate) reserve(at time.Time, n int, rate int64) time.Time {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if at.Before(l.lastSent) {
-		at = l.lastSent
-	}
+	at = teleplay.Later(at, l.lastSent)
 	l.lastSent = at.Add(transferTime(n, rate))
 	return at
 }

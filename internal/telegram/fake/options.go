@@ -65,9 +65,7 @@ func (o Options) withDefaults() Options {
 	if len(o.DCs) == 0 {
 		o.DCs = []int{2, 4}
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	if o.Now == nil {
 		o.Now = time.Now
 	}

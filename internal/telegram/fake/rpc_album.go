@@ -119,10 +119,7 @@ func (w *world) sendMultiMedia(c *call, r *tg.MessagesSendMultiMediaRequest) (bi
 		t = w.sentUpdates(c.account, randoms, sent)
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return t, nil
+	return t, err
 }
 
 // canFormAlbum reports whether files of these kinds may form an album: either photos and videos, or

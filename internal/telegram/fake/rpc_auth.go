@@ -2,11 +2,13 @@ package fake
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // exportedLogin is a login that a bot has exported from one DC and not yet imported at the other
@@ -62,12 +64,7 @@ func (w *world) importBot(c *call, r *tg.AuthImportBotAuthorizationRequest) (bin
 
 // botByToken returns the bot with the given token. The caller must hold w.mu.
 func (w *world) botByToken(token string) (bot, bool) {
-	bots := w.sortedBots()
-	i := slices.IndexFunc(bots, func(b bot) bool { return b.Token == token })
-	if i < 0 {
-		return bot{}, false
-	}
-	return bots[i], true
+	return slicesx.Find(w.sortedBots(), func(b bot) bool { return b.Token == token })
 }
 
 // logIn logs a bot in with the auth key of the RPC call c, and returns the response. The caller
@@ -83,11 +80,7 @@ func (w *world) exportAuthorization(c *call, r *tg.AuthExportAuthorizationReques
 	if !slices.Contains(w.dcs, r.DCID) || (r.DCID == c.dc && w.settings().ExportToOwnDC != "allow") {
 		return nil, refuse(400, "DC_ID_INVALID")
 	}
-	for k, e := range w.exports {
-		if !w.now().Before(e.until) {
-			delete(w.exports, k)
-		}
-	}
+	maps.DeleteFunc(w.exports, func(_ string, e exportedLogin) bool { return !w.now().Before(e.until) })
 	token := w.secret("export", c.account, r.DCID, c.msgID, w.now().UnixNano())
 	w.exports[string(token)] = exportedLogin{c.account, r.DCID, w.now().Add(exportedLoginLife)}
 	return &tg.AuthExportedAuthorization{ID: c.account, Bytes: token}, nil

@@ -6,14 +6,11 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 func tlCommands(list []command) []tg.BotCommand {
-	out := []tg.BotCommand{}
-	for _, c := range list {
-		out = append(out, tg.BotCommand{Command: c.Command, Description: c.Description})
-	}
-	return out
+	return slicesx.Map(list, func(c command) tg.BotCommand { return tg.BotCommand{Command: c.Command, Description: c.Description} })
 }
 
 // checkScope returns an error unless a call is about a command menu for all users, because the fake Telegram has no
@@ -65,10 +62,7 @@ func (w *world) setMenu(c *call, lang string, list []command) (bin.Encoder, erro
 		w.db.bots.put(b.ID, b)
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return &tg.BoolTrue{}, nil
+	return &tg.BoolTrue{}, err
 }
 
 func (w *world) resetBotCommands(c *call, r *tg.BotsResetBotCommandsRequest) (bin.Encoder, error) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // resolveChannel returns the id of the channel that an InputChannel names, or an error if the bot
@@ -52,14 +53,9 @@ func (w *world) getFullChannel(c *call, r *tg.ChannelsGetFullChannelRequest) (bi
 		return nil, err
 	}
 	full := &tg.ChannelFull{ID: id, ChatPhoto: &tg.PhotoEmpty{}, BotInfo: []tg.BotInfo{}, Pts: w.db.boxes.rows[id].PTS}
-	members, admins := w.members(id), 0
-	for _, m := range members {
-		if m.Role == roleAdmin {
-			admins++
-		}
-	}
+	members := w.members(id)
 	full.SetParticipantsCount(len(members))
-	full.SetAdminsCount(admins)
+	full.SetAdminsCount(slicesx.Count(members, func(m memberView) bool { return m.Role == roleAdmin }))
 	if pinned := w.newestPinned(id); pinned != 0 {
 		full.SetPinnedMsgID(int(pinned))
 	}

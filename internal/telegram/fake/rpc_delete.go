@@ -5,6 +5,7 @@ import (
 
 	"github.com/gotd/td/bin"
 	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // botDeleteLimit is the age from which on a bot may not delete a channel post, whatever its rights
@@ -60,10 +61,7 @@ func (w *world) deleteByID(c *call, boxID int64, ids []int, t *tg.MessagesAffect
 	if len(ids) > maxIDs {
 		return refuse(400, "LIMIT_INVALID")
 	}
-	short := make([]int32, len(ids))
-	for i, id := range ids {
-		short[i] = int32(id)
-	}
+	short := slicesx.Map(ids, func(id int) int32 { return int32(id) })
 	t.PtsCount = w.remove(boxID, short, c.session)
 	t.Pts = w.db.boxes.rows[boxID].PTS
 	return nil

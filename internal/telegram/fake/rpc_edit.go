@@ -39,10 +39,7 @@ func (w *world) editMessage(c *call, r *tg.MessagesEditMessageRequest) (bin.Enco
 		t = w.updates(c.account, w.update(c.account, to.box, w.db.boxes.rows[to.box].PTS, boxEvent{eventEdit, []int32{m.ID}})...)
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return t, nil
+	return t, err
 }
 
 // editable returns the message that a bot wants to edit, or an error if the bot may not edit it.

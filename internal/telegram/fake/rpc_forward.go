@@ -59,10 +59,7 @@ func (w *world) forwardMessages(c *call, r *tg.MessagesForwardMessagesRequest) (
 		t = w.sentUpdates(c.account, randoms, before)
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return t, nil
+	return t, err
 }
 
 // forwardedCopies returns the forwarded messages as they will be in the target chat, and the

@@ -48,10 +48,7 @@ func (w *world) updatePinnedMessage(c *call, r *tg.MessagesUpdatePinnedMessageRe
 		t = w.updates(c.account, list...)
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return t, nil
+	return t, err
 }
 
 // newestPinned returns the highest id of a pinned post of the channel; 0 = none is pinned.

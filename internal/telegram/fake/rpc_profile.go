@@ -52,10 +52,7 @@ func (w *world) setBotInfo(c *call, r *tg.BotsSetBotInfoRequest) (bin.Encoder, e
 		w.db.bots.put(b.ID, b)
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return &tg.BoolTrue{}, nil
+	return &tg.BoolTrue{}, err
 }
 
 func (w *world) getBotInfo(c *call, r *tg.BotsGetBotInfoRequest) (bin.Encoder, error) {

@@ -130,10 +130,7 @@ func (w *world) sendOne(c *call, l botMessage, enclose func() (attachment, error
 		t = w.sentUpdates(c.account, []int64{l.random}, []sentMessage{s})
 		return nil
 	})
-	if err != nil {
-		return nil, err
-	}
-	return t, nil
+	return t, err
 }
 
 func (w *world) sendMessage(c *call, r *tg.MessagesSendMessageRequest) (bin.Encoder, error) {

@@ -7,6 +7,9 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // maxUpstream is how many bytes of one connection may be on their simulated way to the server. If
@@ -83,10 +86,7 @@ func (u *upstream) delays() bool {
 // takes that long. On a limited uplink, send returns when all bytes are in its queue.
 func (u *upstream) send(b []byte, err error) {
 	s := u.c.shape()
-	at := time.Now()
-	if known := u.opened.Add(s.RTT); at.Before(known) {
-		at = known
-	}
+	at := teleplay.Later(time.Now(), u.opened.Add(s.RTT))
 	line := Shape{RTT: s.RTT, SlowStart: s.SlowStart, Rate: s.Uplink, AccountRate: s.Uplink}
 	for s.Uplink != 0 && len(b) > 0 {
 		next := u.uplink.next(line, at)
@@ -125,15 +125,13 @@ func (u *upstream) waitUntil(t time.Time) bool {
 // deliver lets bytes that leave the client at the time at arrive after the network's delay.
 func (u *upstream) deliver(s Shape, b []byte, err error, at time.Time) {
 	at = at.Add(s.RTT/2 + jitter(u.rand, s.Jitter))
-	if at.Before(u.last) {
-		at = u.last
-	}
+	at = teleplay.Later(at, u.last)
 	u.last = at
 	u.mu.Lock()
 	u.inFlight = append(u.inFlight, arrival{slices.Clone(b), err, at})
 	u.inFlightBytes += len(b)
 	u.mu.Unlock()
-	signal(u.news)
+	sleep.Wake(u.news)
 }
 
 // fetch reads what the client sends from the socket, until reading fails or the connection is
@@ -184,7 +182,7 @@ func (u *upstream) readArrived(b []byte) (int, error) {
 					u.inFlight = u.inFlight[1:]
 				}
 				u.mu.Unlock()
-				signal(u.room)
+				sleep.Wake(u.room)
 				if n > 0 || err != nil {
 					return n, err
 				}
@@ -206,14 +204,6 @@ func (u *upstream) readArrived(b []byte) (int, error) {
 		if timer != nil {
 			timer.Stop()
 		}
-	}
-}
-
-// signal puts a value into the channel c, unless c is full. It never blocks.
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
 	}
 }
 

@@ -1,6 +1,7 @@
 package fake
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -118,15 +119,9 @@ func newWorld(o Options, s *Server) *world {
 	if w.dataDir != "" {
 		w.blobs.dir = filepath.Join(w.dataDir, "blobs")
 	}
-	if w.initialBots == 0 {
-		w.initialBots = 4
-	}
-	if w.initialUsers == 0 {
-		w.initialUsers = 1
-	}
-	if w.log == nil {
-		w.log = slog.New(slog.DiscardHandler)
-	}
+	w.initialBots = cmp.Or(w.initialBots, 4)
+	w.initialUsers = cmp.Or(w.initialUsers, 1)
+	w.log = cmp.Or(w.log, slog.New(slog.DiscardHandler))
 	if w.now == nil {
 		w.now = time.Now
 	}
