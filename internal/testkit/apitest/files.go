@@ -1,6 +1,7 @@
 package apitest
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -23,12 +24,8 @@ func (srv *Server) SendToBot(user teleplay.User, f teleplay.File) teleplay.File 
 	srv.T.Helper()
 	srv.Uploads++
 	f.User, f.Message = user.ID, 1000+srv.Uploads
-	if f.Name == "" {
-		f.Name = "Film.mp4"
-	}
-	if f.Kind == "" {
-		f.Kind = teleplay.Video
-	}
+	f.Name = cmp.Or(f.Name, "Film.mp4")
+	f.Kind = cmp.Or(f.Kind, teleplay.Video)
 	if f.Date.IsZero() {
 		f.Date = time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
 	}

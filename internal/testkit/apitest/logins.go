@@ -1,6 +1,7 @@
 package apitest
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
@@ -81,9 +82,7 @@ func (srv *Server) AnswerCode(user teleplay.User, code string, match int) {
 	srv.T.Helper()
 	c, err := srv.DB.ClaimCode(srv.T.Context(), code, user.ID)
 	check.OK(srv.T, err)
-	if match == 0 {
-		match = c.Match
-	}
+	match = cmp.Or(match, c.Match)
 	_, err = srv.DB.AnswerCode(srv.T.Context(), c.ID, user.ID, match)
 	check.OK(srv.T, err)
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"strconv"
 	"strings"
@@ -67,9 +68,7 @@ func (srv *Server) Raw(c Call) Response {
 	}
 	req, err := http.NewRequestWithContext(srv.T.Context(), c.Method, "http://"+srv.Addr+c.Path, body)
 	check.OK(srv.T, err)
-	for k, v := range c.Header {
-		req.Header[k] = v
-	}
+	maps.Copy(req.Header, c.Header)
 	if c.Token != "" {
 		req.Header.Set("Authorization", "Bearer "+c.Token)
 	}

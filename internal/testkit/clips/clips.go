@@ -6,6 +6,7 @@
 package clips
 
 import (
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"strconv"
@@ -60,9 +61,7 @@ func All() []Clip {
 // Make makes the clip in a directory that ends with the test, and returns its path.
 func (c Clip) Make(t T) string {
 	t.Helper()
-	if c.Seconds == 0 {
-		c.Seconds = Seconds
-	}
+	c.Seconds = cmp.Or(c.Seconds, Seconds)
 	input, _ := read()
 	input = strings.NewReplacer("{size}", c.Size, "{rate}", c.Rate, "{seconds}", strconv.Itoa(c.Seconds)).Replace(input)
 	path := Encode(t, c.File, strings.Fields(input+" "+c.Args)...)

@@ -17,6 +17,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/freeport"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -70,9 +71,7 @@ func NewBackupFixtureUnder(t *testing.T, before string, seed uint64, database st
 
 func (f *BackupFixture) Must(err error) {
 	f.T.Helper()
-	if err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, err)
 }
 
 // Machine returns the settings that belong to the machine, and not to the library.

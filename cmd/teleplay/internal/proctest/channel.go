@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -33,9 +34,7 @@ func NewScannedChannel(f *Fixture, title string) *ScannedChannel {
 
 func (c *ScannedChannel) Control(method, path string, in, out any) {
 	c.f.T.Helper()
-	if err := c.f.Control.Do(c.f.T.Context(), method, strings.Replace(path, "{id}", fmt.Sprint(c.ID), 1), in, out); err != nil {
-		c.f.T.Fatal(err)
-	}
+	check.OK(c.f.T, c.f.Control.Do(c.f.T.Context(), method, strings.Replace(path, "{id}", fmt.Sprint(c.ID), 1), in, out))
 }
 
 func (c *ScannedChannel) SetBot(member map[string]any) {
@@ -75,9 +74,7 @@ func (c *ScannedChannel) WaitFor(state string, files int) {
 // FileIDs returns one id for each name in the channel's folder.
 func (c *ScannedChannel) FileIDs() []string {
 	c.f.Files = map[string]string{}
-	if err := c.f.ReadFolder(c.f.T.Context(), c.Status.Folder, ""); err != nil {
-		c.f.T.Fatal(err)
-	}
+	check.OK(c.f.T, c.f.ReadFolder(c.f.T.Context(), c.Status.Folder, ""))
 	return slices.Collect(maps.Values(c.f.Files))
 }
 

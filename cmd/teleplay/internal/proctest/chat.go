@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -14,26 +15,20 @@ import (
 func (f *Fixture) AllowStranger(name string) *Fixture {
 	f.T.Helper()
 	var user struct{ ID int64 }
-	if err := f.Control.Do(f.T.Context(), http.MethodPost, "/users", map[string]any{"first_name": name}, &user); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, f.Control.Do(f.T.Context(), http.MethodPost, "/users", map[string]any{"first_name": name}, &user))
 	person := *f
 	person.User = user.ID
 	person.SayToBot("/start")
 	person.WaitForBot("passed on your request")
 	f.PressButton(name+" wants to join", "Allow")
 	person.WaitForBot("You may now use this library")
-	if err := person.Login(f.T.Context()); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, person.Login(f.T.Context()))
 	return &person
 }
 
 func (f *Fixture) CallChat(method, path string, in, out any) {
 	f.T.Helper()
-	if err := f.Control.Do(f.T.Context(), method, fmt.Sprintf("/users/%d/chats/%d%s", f.User, f.Bot, path), in, out); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, f.Control.Do(f.T.Context(), method, fmt.Sprintf("/users/%d/chats/%d%s", f.User, f.Bot, path), in, out))
 }
 
 func (f *Fixture) SayToBot(text string) {

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/freeport"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -28,9 +29,7 @@ func ClusterSettings(address string, more ...string) []string {
 func (f *Fixture) JoinNode(address string) (p *Process, url string) {
 	f.T.Helper()
 	dir, port := f.T.TempDir(), freeport.For(f.T)
-	if err := demo.StoreAuthKeys(f.T.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, cmp.Or(f.Secret, Secret)); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, demo.StoreAuthKeys(f.T.Context(), f.Telegram.Control, f.Telegram.FakeReady, dir, cmp.Or(f.Secret, Secret)))
 	cluster := ClusterSettings(address, "CLUSTER_SEEDS="+f.Seed, "CACHE_DISK_SIZE=256MiB")
 	p = StartProcess(f.T, append(f.Telegram.machineSettings(dir, port), cluster...), "serve", "--no-limits")
 	WaitNode(f.T, p, port)

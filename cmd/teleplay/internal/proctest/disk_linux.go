@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -15,9 +16,7 @@ import (
 func MountSmallDisk(t *testing.T, bytes string) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "disk")
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	t.Cleanup(func() { _ = os.Remove(dir) })
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "mode=755,size="+bytes); err != nil {
 		needs.MissingRight(t, "mounting a small file system needs root: "+err.Error())
@@ -35,9 +34,7 @@ func FillDisk(t *testing.T, disk string) (free func()) {
 	t.Helper()
 	name := filepath.Join(disk, "ballast")
 	f, err := os.Create(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	defer f.Close()
 	for size := 1 << 20; size > 0; {
 		if _, err := f.Write(make([]byte, size)); errors.Is(err, syscall.ENOSPC) {
@@ -47,8 +44,6 @@ func FillDisk(t *testing.T, disk string) (free func()) {
 		}
 	}
 	return func() {
-		if err := os.Remove(name); err != nil {
-			t.Fatal(err)
-		}
+		check.OK(t, os.Remove(name))
 	}
 }

@@ -74,9 +74,7 @@ func (f *Fixture) StartAndLogIn(settings ...string) {
 	f.Start(settings...)
 	f.URL = fmt.Sprintf("http://127.0.0.1:%d", f.Port)
 	f.Client = demo.Client{Control: f.Telegram.Control, Node: f.URL, User: f.Telegram.Users[0].ID, Bot: f.Telegram.Bots[0].ID}
-	if err := f.Login(f.T.Context()); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, f.Login(f.T.Context()))
 }
 
 // Start starts the node with additional settings. It can also start the node again after it was
@@ -98,9 +96,7 @@ func (f *Fixture) WatchPassword() string {
 // Call sends a request of the user to the API. The test fails if the request fails.
 func (f *Fixture) Call(method, path string, in, out any) {
 	f.T.Helper()
-	if err := f.API(f.T.Context(), method, path, in, out); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, f.API(f.T.Context(), method, path, in, out))
 }
 
 func MetricAt(client *http.Client, address, name string) (v float64, ok bool) {

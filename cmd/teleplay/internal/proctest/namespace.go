@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 )
 
@@ -40,9 +41,7 @@ func Isolated(t *testing.T) bool {
 	c.Env = append(c.Env, inNamespace+"=here")
 	// The second process ends when this pipe is closed. So it also ends when this process ends.
 	alive, err := c.StdinPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	defer alive.Close()
 	output, err := c.CombinedOutput()
 	t.Logf("%s", output)

@@ -20,6 +20,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/needs"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
@@ -63,15 +64,11 @@ func StartProcessUnder(t *testing.T, before string, env []string, args ...string
 		return p.stderr.Write(b)
 	})
 	stdout, err := p.Cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	if p.Stdin, err = p.Cmd.StdinPipe(); err != nil {
 		t.Fatal(err)
 	}
-	if err := p.Cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, p.Cmd.Start())
 	go func() {
 		s := bufio.NewScanner(stdout)
 		for s.Scan() {
@@ -175,14 +172,10 @@ func WaitServing(t *testing.T, p *Process, url string) {
 func (p *Process) MemoryBytes(t *testing.T, name string) int64 {
 	t.Helper()
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.Cmd.Process.Pid))
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	_, rest, _ := strings.Cut(string(b), "\n"+name+":")
 	n, err := strconv.ParseInt(strings.Fields(rest)[0], 10, 64)
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	return n << 10
 }
 
@@ -197,9 +190,7 @@ func Shell(t *testing.T, script string) {
 // Stop sends SIGTERM to the process and waits until it ends.
 func (p *Process) Stop() {
 	p.T.Helper()
-	if err := p.Cmd.Process.Signal(syscall.SIGTERM); err != nil {
-		p.T.Fatal(err)
-	}
+	check.OK(p.T, p.Cmd.Process.Signal(syscall.SIGTERM))
 	if status := p.WaitExit(); status != 0 {
 		p.T.Errorf("after SIGTERM the process ended with exit code %d\n%s", status, p.Log())
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/freeport"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -103,9 +104,7 @@ func (s *HomeSite) SendVideo(name string, size int64) SyntheticFilm {
 		"kind": "video", "file_name": name, "mime_type": "video/x-matroska", "duration": 1200, "width": 1920, "height": 1080,
 		"source": map[string]any{"seed": s.lastSeed, "size": size},
 	}})
-	if err != nil {
-		s.T.Fatal(err)
-	}
+	check.OK(s.T, err)
 	return SyntheticFilm{id, s.lastSeed, size}
 }
 

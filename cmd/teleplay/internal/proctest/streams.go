@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -43,9 +44,7 @@ func (f *Fixture) GetWith(url string, header ...string) (*http.Response, []byte)
 		req.Header.Set(header[0], header[1])
 	}
 	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, err)
 	defer res.Body.Close()
 	body, err := io.ReadAll(res.Body)
 	if err != nil {
@@ -99,9 +98,7 @@ func (f *Fixture) WantStatus(url string, film StoredFilm, status int) {
 		req, _ := http.NewRequestWithContext(f.T.Context(), http.MethodGet, url, nil)
 		req.Header.Set("Range", fmt.Sprintf("bytes=%d-%d", from, from+99))
 		res, err := http.DefaultClient.Do(req)
-		if err != nil {
-			f.T.Fatal(err)
-		}
+		check.OK(f.T, err)
 		got, _ := io.ReadAll(res.Body)
 		res.Body.Close()
 		right := true
@@ -119,9 +116,7 @@ func (f *Fixture) WantStatus(url string, film StoredFilm, status int) {
 func (f *Fixture) TicketPath(id string) string {
 	f.T.Helper()
 	var out struct{ Ticket string }
-	if err := f.API(f.T.Context(), http.MethodPost, "/api/files/"+id+"/ticket", nil, &out); err != nil {
-		f.T.Fatal(err)
-	}
+	f.Call(http.MethodPost, "/api/files/"+id+"/ticket", nil, &out)
 	return "/api/stream/" + id + "?ticket=" + out.Ticket
 }
 
@@ -129,13 +124,9 @@ func (f *Fixture) TicketPath(id string) string {
 func OpenURL(t *testing.T, url string) *http.Response {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	t.Cleanup(func() { _ = res.Body.Close() })
 	return res
 }
@@ -177,9 +168,7 @@ func (f *Fixture) StopDuringStream(id string, seed uint32, size int64) (rest fun
 func (f *Fixture) EndDuringStream(id string, seed uint32, size int64, tell func() error) (rest func()) {
 	f.T.Helper()
 	film, err := f.StartStream(id, 0)
-	if err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, err)
 	want := &SyntheticReader{Seed: seed, End: size}
 	read := func(n int64) {
 		f.T.Helper()
@@ -192,9 +181,7 @@ func (f *Fixture) EndDuringStream(id string, seed uint32, size int64, tell func(
 		}
 	}
 	read(1_000_000)
-	if err := tell(); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, tell())
 	return func() {
 		read(size - 1_000_000)
 		if code := f.Node.WaitExit(); code != 0 {

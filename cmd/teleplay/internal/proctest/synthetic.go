@@ -12,6 +12,7 @@ import (
 	"net/http"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // SendSynthetic sends a file to the bot and returns the file's id in the library. The content of
@@ -26,9 +27,7 @@ func (f *Fixture) SendSynthetic(seed uint32, size int64, dc int) string {
 		media["dc"] = dc
 	}
 	id, err := f.SendFile(f.T.Context(), map[string]any{"media": media})
-	if err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, err)
 	return id
 }
 

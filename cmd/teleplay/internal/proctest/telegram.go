@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // Telegram is a fake Telegram in its own process.
@@ -54,16 +55,12 @@ func (f *Telegram) machineSettings(dir string, port int) []string {
 // StoreKeys gives a node's data directory the auth keys of all bots, so that the node need not log them in.
 func (f *Telegram) StoreKeys(t *testing.T, dir string) {
 	t.Helper()
-	if err := demo.StoreAuthKeys(t.Context(), f.Control, f.FakeReady, dir, Secret); err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, demo.StoreAuthKeys(t.Context(), f.Control, f.FakeReady, dir, Secret))
 }
 
 func (f *Telegram) GetJSON(t *testing.T, path string, out any) {
 	t.Helper()
-	if err := f.Control.Do(t.Context(), http.MethodGet, path, nil, out); err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, f.Control.Do(t.Context(), http.MethodGet, path, nil, out))
 }
 
 // CountCalls returns the number of successful calls of a method by the main bot.
@@ -79,12 +76,8 @@ func (f *Telegram) CountCalls(t *testing.T, method string) int {
 // AsChannelOwner calls the fake Telegram's control API, and then lets all file references expire.
 func (f *Fixture) AsChannelOwner(method, path string, body any) {
 	f.T.Helper()
-	if err := f.Telegram.Control.Do(f.T.Context(), method, path, body, nil); err != nil {
-		f.T.Fatal(err)
-	}
-	if err := f.Telegram.Control.Do(f.T.Context(), http.MethodPost, "/references/expire", struct{}{}, nil); err != nil {
-		f.T.Fatal(err)
-	}
+	check.OK(f.T, f.Telegram.Control.Do(f.T.Context(), method, path, body, nil))
+	check.OK(f.T, f.Telegram.Control.Do(f.T.Context(), http.MethodPost, "/references/expire", struct{}{}, nil))
 }
 
 // SetTelegram starts or stops both data centres of the fake Telegram.
@@ -95,9 +88,7 @@ func (f *Fixture) SetTelegram(up bool) {
 		state["how"] = "refuse"
 	}
 	for _, dc := range []string{"/dcs/2", "/dcs/4"} {
-		if err := f.Control.Do(f.T.Context(), http.MethodPut, dc, state, nil); err != nil {
-			f.T.Fatal(err)
-		}
+		check.OK(f.T, f.Control.Do(f.T.Context(), http.MethodPut, dc, state, nil))
 	}
 }
 
@@ -148,9 +139,7 @@ func (f *Fixture) Fetched(ctx context.Context) (list []FetchedRange) {
 				Args   FetchedRange `json:"args"`
 			} `json:"calls"`
 		}
-		if err := f.Telegram.Control.Do(ctx, http.MethodGet, fmt.Sprintf("/calls?method=upload.getFile&after=%d", after), nil, &out); err != nil {
-			f.T.Fatal(err)
-		}
+		check.OK(f.T, f.Telegram.Control.Do(ctx, http.MethodGet, fmt.Sprintf("/calls?method=upload.getFile&after=%d", after), nil, &out))
 		if len(out.Calls) == 0 {
 			return list
 		}

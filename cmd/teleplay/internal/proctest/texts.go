@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/teleplay/teleplay/internal/testkit/check"
 )
 
 // FindAll returns the first group of each match of the pattern. It fails if there are fewer than atLeast.
@@ -26,9 +28,7 @@ func FindAll(t *testing.T, pattern, text string, atLeast int) (found []string) {
 func ReadRepoFile(t *testing.T, path string) string {
 	t.Helper()
 	b, err := os.ReadFile(filepath.Join(Root, path))
-	if err != nil {
-		t.Fatal(err)
-	}
+	check.OK(t, err)
 	return string(b)
 }
 

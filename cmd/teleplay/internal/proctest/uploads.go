@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/demo"
+	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/wait"
 )
 
@@ -74,9 +75,7 @@ type Uploads struct {
 func (u *Uploads) SendUpload(size int) (message int64) {
 	u.T.Helper()
 	message, err := u.TrySendUpload(size)
-	if err != nil {
-		u.T.Fatal(err)
-	}
+	check.OK(u.T, err)
 	return message
 }
 
@@ -162,9 +161,7 @@ func (u *Uploads) CheckSavedOnce() {
 				Size int `json:"file_size"`
 			}
 		}
-		if err := u.API(u.T.Context(), http.MethodGet, fmt.Sprintf("/api/files?per_page=100&page=%d", page), nil, &list); err != nil {
-			u.T.Fatal(err)
-		}
+		check.OK(u.T, u.API(u.T.Context(), http.MethodGet, fmt.Sprintf("/api/files?per_page=100&page=%d", page), nil, &list))
 		for _, f := range list.Files {
 			rows[f.Size]++
 		}
