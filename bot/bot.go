@@ -13,6 +13,7 @@
 package bot
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"log/slog"
@@ -97,9 +98,7 @@ func withDefaults(p Options) Options {
 	if p.Rand == nil {
 		p.Rand = func(b []byte) { rand.Read(b) }
 	}
-	if p.Log == nil {
-		p.Log = slog.New(slog.DiscardHandler)
-	}
+	p.Log = cmp.Or(p.Log, slog.New(slog.DiscardHandler))
 	p.WebBase = strings.TrimSuffix(p.WebBase, "/")
 	return p
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -46,12 +47,7 @@ func (b *Bot) deleteFolderCommand(ctx context.Context, user viewer, name string)
 	if err != nil {
 		return teleplay.Outgoing{}, err
 	}
-	var found []teleplay.Folder
-	for _, f := range all {
-		if strings.EqualFold(f.Name, name) {
-			found = append(found, f)
-		}
-	}
+	found := slicesx.Filter(all, func(f teleplay.Folder) bool { return strings.EqualFold(f.Name, name) })
 	if len(found) == 0 {
 		if found, err = b.o.Catalog.FindFolders(ctx, user.ID, name, itemsPerPage+1); err != nil {
 			return teleplay.Outgoing{}, err

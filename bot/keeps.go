@@ -3,7 +3,6 @@ package bot
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -84,7 +83,7 @@ func (b *Bot) runKeepButton(ctx context.Context, user viewer, word string, n int
 		return teleplay.Outgoing{}, teleplay.Fail(teleplay.ErrInvalid, "", "This file is no longer named as an episode. Open it again to keep it.")
 	}
 	s, err := b.keepInOwnHouse(ctx, user, targets[i])
-	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "no_room" { // the figures may be too long for the answer to a press
+	if teleplay.CodeOf(err) == "no_room" { // the figures may be too long for the answer to a press
 		return teleplay.Outgoing{Text: errorText(user.Language, err), Buttons: lastRow(user.Language, itemButton(user.Language, targets[0]))}, nil
 	}
 	return keepMessage(user, s), err

@@ -59,7 +59,7 @@ func (b *Bot) askAboutCode(ctx context.Context, user viewer, text string, byLink
 // rateLimit reports whether err means that too many devices are logging in, or that the user has
 // refused too many logins. The returned text explains this to the user.
 func rateLimit(l *texts.Language, err error) (text string, limited bool) {
-	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "rate_limited" {
+	if teleplay.CodeOf(err) == "rate_limited" {
 		return errorText(l, err), true
 	}
 	return "", false

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -57,10 +58,7 @@ type folderPath struct {
 // folderPaths returns the root folder and all other folders, each with its path as the text of a
 // button.
 func folderPaths(l *texts.Language, all []teleplay.Folder) []folderPath {
-	byID := map[int32]teleplay.Folder{}
-	for _, f := range all {
-		byID[f.ID] = f
-	}
+	byID := slicesx.ByKey(all, func(f teleplay.Folder) int32 { return f.ID })
 	list := []folderPath{{l.T("Library (no folder)"), 0}}
 	for _, f := range all {
 		names := []string{folderName(l, f)}

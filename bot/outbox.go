@@ -87,9 +87,7 @@ func (b *Bot) sendReplies(ctx context.Context) (bool, error) {
 			continue
 		}
 		group, from := b.groups.groupOf(o, owed[i:], b.o.ReplyInterval > 0)
-		if at := b.chatLimits.nextAllowed(o); at.After(from) {
-			from = at
-		}
+		from = teleplay.Later(from, b.chatLimits.nextAllowed(o))
 		if from.After(b.o.Now()) {
 			blocked[q] = true
 			retryAt(from)

@@ -92,7 +92,7 @@ func (b *Bot) isCodeNotName(ctx context.Context, user viewer, text string) (bool
 	}
 	_, err := b.o.Catalog.ClaimCode(ctx, code, user.ID)
 	switch {
-	case err == nil, hasCode(err, "rate_limited"), hasCode(err, "code_expired"):
+	case err == nil, teleplay.CodeOf(err) == "rate_limited", teleplay.CodeOf(err) == "code_expired":
 		return true, nil
 	case errors.Is(err, teleplay.ErrNotFound):
 		b.digitNames.add(user.TelegramID)

@@ -33,15 +33,12 @@ type backoff time.Duration
 // at least as long as err asks for. While the library or Telegram cannot be reached, the limit is
 // outageBackoffMax, because nothing tells the bot when the connection is back.
 func (p *backoff) next(err error) time.Duration {
-	most, least := backoffMax, time.Duration(0)
-	if e := (*teleplay.Error)(nil); errors.As(err, &e) {
-		least = e.Retry
-		if e.Code == "catalog_down" || e.Code == "upstream_timeout" {
-			most = outageBackoffMax
-		}
+	most := backoffMax
+	if code := teleplay.CodeOf(err); code == "catalog_down" || code == "upstream_timeout" {
+		most = outageBackoffMax
 	}
 	*p = backoff(sleep.NextBackoff(time.Duration(*p), backoffMin, most))
-	return max(time.Duration(*p), least)
+	return max(time.Duration(*p), teleplay.RetryAfter(err))
 }
 
 // floodWait returns how long Telegram asks the bot to wait before the next request. It returns 0 if
@@ -82,15 +79,12 @@ func isTemporary(err error) bool {
 }
 
 // isPostGone reports whether Telegram has posted a file before, but the storage channel does not have the post.
-func isPostGone(err error) bool { return hasCode(err, "copy_not_found") }
+func isPostGone(err error) bool { return teleplay.CodeOf(err) == "copy_not_found" }
 
 // isStillPosting reports whether an earlier call for a file has no post yet, but may still make it.
-func isStillPosting(err error) bool { return hasCode(err, "still_posting") }
+func isStillPosting(err error) bool { return teleplay.CodeOf(err) == "still_posting" }
 
 // isFileError reports whether Telegram fails for one file, and may still take others.
-func isFileError(err error) bool { return hasCode(err, "upstream_error") || isStillPosting(err) }
-
-func hasCode(err error, code string) bool {
-	e := (*teleplay.Error)(nil)
-	return errors.As(err, &e) && e.Code == code
+func isFileError(err error) bool {
+	return teleplay.CodeOf(err) == "upstream_error" || isStillPosting(err)
 }

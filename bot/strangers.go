@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -45,13 +46,8 @@ func (b *Bot) answerStranger(ctx context.Context, u teleplay.Update, requests []
 	return b.saveReply(ctx, u, b.ownRequest(l, requests[own]))
 }
 
-func countWaiting(requests []teleplay.JoinRequest) (n int) {
-	for _, r := range requests {
-		if r.State == teleplay.JoinWaiting {
-			n++
-		}
-	}
-	return n
+func countWaiting(requests []teleplay.JoinRequest) int {
+	return slicesx.Count(requests, func(r teleplay.JoinRequest) bool { return r.State == teleplay.JoinWaiting })
 }
 
 // ownRequest returns a message that tells a person the state of the person's own join request. It

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -34,12 +35,7 @@ type shownProgress struct {
 
 // setWaiting tells which updates the bot has read and not finished.
 func (s *summaries) setWaiting(updates []teleplay.Update) {
-	var files []teleplay.Update
-	for _, u := range updates {
-		if s.addsFile(u) {
-			files = append(files, u)
-		}
-	}
+	files := slicesx.Filter(updates, s.addsFile)
 	s.bursts.setWaiting(files, s.o.Now())
 }
 

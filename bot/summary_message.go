@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -49,13 +50,8 @@ func (s *summaries) totals(ctx context.Context, l *texts.Language, m teleplay.Su
 }
 
 // countOwn returns how many of the files belong to the user.
-func countOwn(user viewer, files []teleplay.File) (n int) {
-	for _, f := range files {
-		if f.User == user.ID {
-			n++
-		}
-	}
-	return n
+func countOwn(user viewer, files []teleplay.File) int {
+	return slicesx.Count(files, func(f teleplay.File) bool { return f.User == user.ID })
 }
 
 // listSkipped names the files that were not stored, grouped by the reason. Failures come first.

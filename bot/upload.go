@@ -108,17 +108,14 @@ func uploadProblem(l *texts.Language, u teleplay.Update) string {
 
 // notStoredText returns a text for the sender that says why the bot could not store a file.
 func notStoredText(l *texts.Language, err error) string {
-	e := (*teleplay.Error)(nil)
-	if errors.As(err, &e) {
-		switch e.Code {
-		case "protected":
-			return l.T("Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself.")
-		case "channel_full", "unsafe_channel":
-			return l.T("Not saved.") + " " + errorText(l, err)
-		case "channel_admin_required":
-			return l.T("Not saved: I'm not allowed to post in the storage channel. " +
-				"Ask the owner of this library to make me an admin there. Then send the file again.")
-		}
+	switch teleplay.CodeOf(err) {
+	case "protected":
+		return l.T("Not saved: this message is protected, so I can't forward it. Download the file and send it to me yourself.")
+	case "channel_full", "unsafe_channel":
+		return l.T("Not saved.") + " " + errorText(l, err)
+	case "channel_admin_required":
+		return l.T("Not saved: I'm not allowed to post in the storage channel. " +
+			"Ask the owner of this library to make me an admin there. Then send the file again.")
 	}
 	if errors.Is(err, teleplay.ErrNotFound) {
 		return l.T("Not saved: the message was deleted or changed before I could save the file. Send the file again.")

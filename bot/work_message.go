@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
@@ -144,10 +145,7 @@ func (b *Bot) workFiles(ctx context.Context, user viewer, work int32, page int) 
 	}
 	m := say(user.Plural(len(w.Files), "{title} has {count} file:", "{title} has {count} files:", texts.Values{"title": workName(user.Language, w.Work)}))
 	from, to, more := pageBounds(len(w.Files), page)
-	var files []teleplay.File
-	for _, f := range w.Files[from:to] {
-		files = append(files, f.File)
-	}
+	files := slicesx.Map(w.Files[from:to], func(f works.ViewFile) teleplay.File { return f.File })
 	m.Buttons = append(fileButtons(files), pageButtons(user.Language, "workfiles:"+id(work), page, more)...)
 	if w.Play.Folder != 0 {
 		// Translators: The folder in which a file is.

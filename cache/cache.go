@@ -11,6 +11,7 @@
 package cache
 
 import (
+	"cmp"
 	"log/slog"
 	"runtime/debug"
 	"sync/atomic"
@@ -56,9 +57,7 @@ func Open(o Options) *Cache {
 	if o.Evictor == nil {
 		o.Evictor = func(memory int64, leave func(*Entry)) Evictor { return OpenPolicy(memory, leave) }
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	pinned := o.Memory * pinnedShare / 100
 	c := &Cache{pinned: lru{max: pinned}}
 	c.index.init()

@@ -1,6 +1,7 @@
 package cache
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -89,9 +90,7 @@ func OpenDisk(o DiskOptions) (*Disk, error) {
 	if o.Queue <= 0 {
 		o.Queue = DefaultDiskQueue
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	d := &Disk{
 		dir: o.Dir, size: o.Size, free: o.Free, hold: o.Hold, log: o.Log, pieceTimeout: pieceTimeout, closeTimeout: closeTimeout,
 		readSlots:  make(chan struct{}, maxDiskReads),

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/cache/sum"
 	"github.com/teleplay/teleplay/internal/config/system"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -68,12 +69,7 @@ func hasSums(ch *teleplay.Chunk) bool {
 }
 
 // wakeWriter makes the goroutine that writes to the disk call cleanUp.
-func (d *Disk) wakeWriter() {
-	select {
-	case d.wake <- struct{}{}:
-	default: // it has not handled the previous signal yet
-	}
-}
+func (d *Disk) wakeWriter() { sleep.Wake(d.wake) }
 
 // write runs in the only goroutine that creates, renames and deletes files of an open disk cache.
 // So it cannot delete a file that another goroutine has just created.

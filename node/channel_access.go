@@ -3,7 +3,6 @@ package node
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -75,8 +74,8 @@ func (r *clusterRequest) addDownloaders(nodes []string) {
 }
 
 func isAboutTelegram(err error) bool {
-	e, ok := errors.AsType[*teleplay.Error](err)
-	return ok && (e.Code == "file_missing" || strings.HasPrefix(e.Code, "upstream_"))
+	code := teleplay.CodeOf(err)
+	return code == "file_missing" || strings.HasPrefix(code, "upstream_")
 }
 
 // errorOr returns the error of a request whose sources have all failed. That is err unless a node had no access.

@@ -18,10 +18,7 @@ type floodWait struct {
 	end time.Time
 }
 
-func isTimeout(err error) bool {
-	e, ok := errors.AsType[*teleplay.Error](err)
-	return ok && e.Code == errTimeout.Code
-}
+func isTimeout(err error) bool { return teleplay.CodeOf(err) == errTimeout.Code }
 
 // noteTrouble records the flood wait or the timeout of a request that is still listed as active. A timeout says nothing
 // about Telegram while an earlier download lasts, or if Telegram has answered other bots.

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -61,12 +62,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 	started := r.started
 	until, progress, missing := started.Add(peerTimeout), started, r.sink.Missing()
 	checks := make(chan struct{}, 1)
-	timer := time.AfterFunc(peerTimeout/2, func() {
-		select {
-		case checks <- struct{}{}:
-		default:
-		}
-	})
+	timer := time.AfterFunc(peerTimeout/2, func() { sleep.Wake(checks) })
 	defer timer.Stop()
 	// wait sets how long this node waits for other nodes before it asks Telegram, for the first
 	// time or again.
@@ -104,7 +100,7 @@ func (r *clusterRequest) run(ctx context.Context) error {
 			}
 			if e.node == "" {
 				telegram = &e
-				wait(max(peerTimeout, retryAfter(e.err)))
+				wait(max(peerTimeout, teleplay.RetryAfter(e.err)))
 			}
 			r.replace(ctx, e, telegram)
 			switch {
@@ -202,7 +198,7 @@ func (r *clusterRequest) asksUsualSource() bool {
 // store the chunk are asked once more, even if their bots cannot download now. These last requests
 // get more time to open a connection. retryOwners returns false if no node is asked again.
 func (r *clusterRequest) retryOwners(flood error) bool {
-	if r.want.Shared || r.want.Last || r.access.refused || retryAfter(flood) < peerTimeout || !r.playerWaits() {
+	if r.want.Shared || r.want.Last || r.access.refused || teleplay.RetryAfter(flood) < peerTimeout || !r.playerWaits() {
 		return false
 	}
 	r.want.Last = true
@@ -213,15 +209,6 @@ func (r *clusterRequest) retryOwners(flood error) bool {
 		}
 	}
 	return len(r.candidates) > 0
-}
-
-// retryAfter returns how long err tells the caller to wait before the next attempt; 0 = err does
-// not say.
-func retryAfter(err error) time.Duration {
-	if e, ok := errors.AsType[*teleplay.Error](err); ok {
-		return e.Retry
-	}
-	return 0
 }
 
 // isForThisNode returns false if only other nodes want the chunk.
@@ -305,12 +292,7 @@ const slowPeerTime = 42 * time.Millisecond
 
 func (r *clusterRequest) fetch(ctx context.Context, w candidate, want teleplay.Want) error {
 	c := r.cluster
-	late := func() {
-		select {
-		case r.late <- struct{}{}:
-		default:
-		}
-	}
+	late := func() { sleep.Wake(r.late) }
 	if w.node == "" {
 		r.tracker.origin.owner.Store(c.offerFor(want.ID))
 		return c.telegram.measure(want, r.sink, func() error {

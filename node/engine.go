@@ -35,6 +35,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"sync"
@@ -166,9 +167,7 @@ func New(o Options) *Engine {
 	if o.Pinned == nil {
 		o.Pinned = func([]Offer) {}
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	return &Engine{
 		source:          o.Source,
 		disk:            o.Disk,

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -87,7 +86,4 @@ func (e *Engine) storeAbandoned(ctx context.Context, ch *teleplay.Chunk) {
 }
 
 // nodeIsBusy returns whether another node has refused a request because it has too many.
-func nodeIsBusy(err error) bool {
-	e, ok := errors.AsType[*teleplay.Error](err)
-	return ok && e.Code == errTooManyFills.Code
-}
+func nodeIsBusy(err error) bool { return teleplay.CodeOf(err) == errTooManyFills.Code }

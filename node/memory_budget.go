@@ -3,6 +3,7 @@ package node
 import (
 	"time"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -36,12 +37,7 @@ func (e *Engine) canStart(f *fetch) bool {
 // mayReadAhead returns whether a fetch that no player waits for may ask the source. Those that were left at a seek wait
 // behind a viewer's there, so up to maxReadAhead of them must not keep it from starting.
 func (e *Engine) mayReadAhead(f *fetch) bool {
-	counted := 0
-	for _, other := range e.readAheads {
-		if other.want.Urgency <= max(f.want.Urgency, teleplay.ReadAhead) {
-			counted++
-		}
-	}
+	counted := slicesx.Count(e.readAheads, func(other *fetch) bool { return other.want.Urgency <= max(f.want.Urgency, teleplay.ReadAhead) })
 	return counted < e.maxReadAhead && len(e.readAheads) < 2*e.maxReadAhead
 }
 

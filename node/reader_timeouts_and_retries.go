@@ -52,7 +52,7 @@ func (r *readRetry) deadline() time.Time {
 // is shutting down.
 func (r *readRetry) next(err error) (time.Duration, bool) {
 	if teleplay.IsFloodWait(err) {
-		delay := max(retryAfter(err), minRetryDelay)
+		delay := max(teleplay.RetryAfter(err), minRetryDelay)
 		r.timedOut, r.resumed = false, time.Now().Add(delay)
 		return delay, r.resumed.Sub(r.began) <= stallTimeout
 	}
@@ -64,6 +64,6 @@ func (r *readRetry) next(err error) (time.Duration, bool) {
 		return 0, !time.Now().After(r.deadline())
 	}
 	r.delay = sleep.NextBackoff(r.delay, minRetryDelay, maxRetryDelay)
-	delay := max(r.delay, retryAfter(err))
+	delay := max(r.delay, teleplay.RetryAfter(err))
 	return delay, !time.Now().Add(delay).After(r.deadline())
 }

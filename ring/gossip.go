@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // Two nodes regularly exchange all that they know about the members of the cluster. maxPushPull is
@@ -113,7 +114,7 @@ func (g delegate) MergeRemoteState(b []byte, _ bool) {
 			return
 		}
 		if owned > 0 && g.members.noteOwnsSince(id, now.Add(-time.Duration(min(owned-1, 1<<32))*time.Second)) {
-			signal(g.membersChanged)
+			sleep.Wake(g.membersChanged)
 		}
 		if len(report) > 0 {
 			g.receiveReport(id, report)

@@ -1,6 +1,7 @@
 package ring
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"log/slog"
@@ -16,6 +17,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 const (
@@ -46,10 +48,7 @@ func (r *Ring) runMDNS(ctx context.Context, at netip.AddrPort) {
 	logger := slog.NewLogLogger(r.log.Handler(), slog.LevelDebug)
 	at = r.lanAddress(at)
 	iface := interfaceFor(at.Addr())
-	scheme := a.Scheme
-	if scheme == "" {
-		scheme = "http"
-	}
+	scheme := cmp.Or(a.Scheme, "http")
 	id := string(r.members.self)
 	txt := []string{"name=" + strings.ToValidUTF8(r.o.Name[:min(len(r.o.Name), 200)], ""), "version=" + r.o.Build, "scheme=" + scheme}
 	if a.URL != "" && len(a.URL) <= 250 { // an entry has at most 255 bytes
@@ -90,7 +89,7 @@ func (r *Ring) runMDNS(ctx context.Context, at netip.AddrPort) {
 			for len(found) > 0 {
 				if other, ok := gossipAddressOf(<-found, tags); ok && other != at {
 					r.addresses.add(other)
-					signal(r.foundOnLAN)
+					sleep.Wake(r.foundOnLAN)
 				}
 			}
 		}
@@ -150,11 +149,8 @@ func gossipAddressOf(e *mdns.ServiceEntry, tags []string) (at netip.AddrPort, ok
 // mdnsTags returns a short code for each secret. Nodes of the same cluster recognize each other by
 // this code. A node can announce it to everybody on the LAN, because the secret cannot be computed
 // from it.
-func (s Secrets) mdnsTags() (tags []string) {
-	for _, key := range s.keys("mdns/1", 8) {
-		tags = append(tags, hex.EncodeToString(key))
-	}
-	return tags
+func (s Secrets) mdnsTags() []string {
+	return slicesx.Map(s.keys("mdns/1", 8), hex.EncodeToString)
 }
 
 var mdnsGroup = &net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353}

@@ -24,7 +24,7 @@ func (g delegate) NotifyJoin(n *memberlist.Node) {
 	if g.members.noteJoin(id, netip.AddrPortFrom(at.Unmap(), n.Port), m, time.Now()) {
 		g.log.Info("node joined the cluster", "node", id, "name", m.name, "site", m.site, "address", at)
 	}
-	signal(g.membersChanged)
+	sleep.Wake(g.membersChanged)
 }
 
 // memberlist calls NotifyUpdate when another node changes its meta, the data that describes it to
@@ -39,7 +39,7 @@ func (g delegate) NotifyLeave(n *memberlist.Node) {
 	if g.members.noteLeave(NodeID(n.Name), time.Now()) {
 		g.log.Info("node left the cluster or died", "node", n.Name)
 	}
-	signal(g.membersChanged)
+	sleep.Wake(g.membersChanged)
 }
 
 // noteJoin records that a member joined or changed its meta. It returns true if the member was not

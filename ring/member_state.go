@@ -5,6 +5,8 @@ import (
 	"net/netip"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // State says whether a member of the cluster is available.
@@ -114,10 +116,7 @@ func (r *memberTable) list(now time.Time) []Member {
 		if n.sameKeyLast.Sub(n.sameKeySince) >= sameKeyAfter && now.Sub(n.sameKeyLast) < forgetSameKey && n.sameKeyAt != n.gossipAddress {
 			m.SameKeyAt = n.sameKeyAt
 		}
-		heard := n.changedAt
-		if n.answeredAt.After(heard) {
-			heard = n.answeredAt
-		}
+		heard := teleplay.Later(n.changedAt, n.answeredAt)
 		switch {
 		case !n.present:
 			m.State = Gone

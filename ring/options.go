@@ -1,6 +1,7 @@
 package ring
 
 import (
+	"cmp"
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
@@ -77,15 +78,11 @@ func New(o Options) (*Ring, error) {
 	if o.PeerPort == 0 && o.Bind.Port() != 0 {
 		o.PeerPort = o.Bind.Port() + 1
 	}
-	if o.Site == "" {
-		o.Site = "default"
-	}
+	o.Site = cmp.Or(o.Site, "default")
 	if o.Name == "" {
 		o.Name = string(o.Identity.ID())
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	if o.Interfaces == nil {
 		o.Interfaces = machineInterfaces
 	}

@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // settleTime is how long this node waits after a change of the cluster's members before it computes
@@ -24,10 +26,8 @@ func (r *Ring) rebuildLoop(ctx context.Context) {
 			return
 		case <-timer:
 		case <-r.membersChanged:
-			select {
-			case <-ctx.Done():
+			if sleep.For(ctx, settleTime) != nil {
 				return
-			case <-time.After(settleTime):
 			}
 		}
 	}

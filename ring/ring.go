@@ -32,6 +32,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // DefaultPort is the port for gossip, by UDP and TCP. Other requests between nodes use the next
@@ -94,8 +95,8 @@ func (r *Ring) Drain() { r.editMeta(func(m *meta) { m.draining = true }) }
 
 func (r *Ring) editMeta(f func(*meta)) {
 	r.members.editSelf(func(n *memberRecord) { f(&n.meta) })
-	signal(r.metaChanged)
-	signal(r.membersChanged)
+	sleep.Wake(r.metaChanged)
+	sleep.Wake(r.membersChanged)
 }
 
 // SetTelegramAccess tells the other nodes how well this node reaches Telegram. The other nodes
@@ -103,7 +104,7 @@ func (r *Ring) editMeta(f func(*meta)) {
 // even if nothing changes.
 func (r *Ring) SetTelegramAccess(o TelegramAccess) {
 	r.members.editSelf(func(n *memberRecord) { n.report.telegram, n.report.measuredAt = o.limited(), time.Now() })
-	signal(r.reportChanged)
+	sleep.Wake(r.reportChanged)
 }
 
 // CanFetch reports whether a member can reach Telegram now. It also returns true if there is no
@@ -115,12 +116,4 @@ func (r *Ring) notifyChanged() {
 	defer r.mu.Unlock()
 	close(r.changed)
 	r.changed = make(chan struct{})
-}
-
-// signal sends without blocking. If the channel already holds a signal, nothing is lost.
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
 }

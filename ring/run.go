@@ -67,7 +67,7 @@ func (r *Ring) runAt(ctx context.Context, at netip.AddrPort) error {
 	}
 	at = netip.AddrPortFrom(at.Addr(), list.LocalNode().Port)
 	r.members.editSelf(func(n *memberRecord) { n.gossipAddress = at })
-	signal(r.membersChanged)
+	sleep.Wake(r.membersChanged)
 	r.log.Info("gossip port opened", "address", at, "node", r.members.self)
 
 	running, cancel := context.WithCancel(ctx)
@@ -88,7 +88,7 @@ func (r *Ring) runAt(ctx context.Context, at netip.AddrPort) error {
 	err = errors.Join(err, list.Shutdown())
 	ended.Store(true)
 	r.members.markOthersGone(time.Now())
-	signal(r.membersChanged)
+	sleep.Wake(r.membersChanged)
 	return err
 }
 
@@ -132,7 +132,7 @@ func (r *Ring) sendMeta(list metaSender) {
 	_ = list.UpdateNode(time.Millisecond) // the timeout only ends its wait until the change has been sent
 	// Only UpdateNode writes the local node's Meta, so it can be read without memberlist's lock.
 	if !bytes.Equal(list.LocalNode().Meta, r.members.ownMeta()) {
-		signal(r.metaChanged)
+		sleep.Wake(r.metaChanged)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 // droppingList drops its first update, as memberlist does if a refutation takes a higher incarnation number meanwhile.
@@ -27,7 +28,7 @@ func (l *droppingList) UpdateNode(time.Duration) error {
 func TestDroppedMetaIsSentAgain(t *testing.T) {
 	r := &Ring{members: newMemberTable("self", meta{weight: 3}, time.Time{}), metaChanged: make(chan struct{}, 1)}
 	list := &droppingList{members: r.members}
-	for signal(r.metaChanged); len(r.metaChanged) > 0 && list.updates < 10; {
+	for sleep.Wake(r.metaChanged); len(r.metaChanged) > 0 && list.updates < 10; {
 		<-r.metaChanged
 		r.sendMeta(list)
 	}

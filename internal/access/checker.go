@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/recent"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -122,10 +123,7 @@ func (c *Checker) Lead(ctx context.Context, db *catalog.DB) (accounts *Accounts,
 		return nil, nil, err
 	}
 	c.leader.Store(accounts)
-	select {
-	case c.leaderChanged <- struct{}{}:
-	default: // if the channel is full, Run will soon read it and then also see this change
-	}
+	sleep.Wake(c.leaderChanged)
 	return accounts, func() { c.leader.CompareAndSwap(accounts, nil) }, nil
 }
 

@@ -43,9 +43,3 @@ var (
 
 // IsUserNotAllowed reports whether err says that the Telegram account of a valid login may not use the library.
 func IsUserNotAllowed(err error) bool { return errors.Is(err, errUserNotAllowed) }
-
-// hasCode reports whether err has this error code of the API.
-func hasCode(err error, code string) bool {
-	e, ok := errors.AsType[*teleplay.Error](err)
-	return ok && e.Code == code
-}

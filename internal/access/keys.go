@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 
 	"github.com/teleplay/teleplay/internal/config/sealed"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // keySet contains the keys that are derived from one JWT_SECRET. Each kind of token has its own
@@ -51,12 +52,7 @@ func newKeyring(secrets ...[]byte) Keyring {
 }
 
 func (r Keyring) byID(id string) (keySet, bool) {
-	for _, k := range r {
-		if k.id == id {
-			return k, true
-		}
-	}
-	return keySet{}, false
+	return slicesx.Find(r, func(k keySet) bool { return k.id == id })
 }
 
 // DeriveKey returns n bytes that only somebody who knows the secret can compute, others for each purpose.

@@ -54,7 +54,7 @@ func (l *Logins) ByCode(ctx context.Context, claim teleplay.CodeClaim, address s
 	changed := l.catalog.Changed()
 	c, err := l.catalog.Code(ctx, claim)
 	switch unknown := errors.Is(err, teleplay.ErrNotFound); {
-	case unknown && hasCode(err, "code_expired"):
+	case unknown && teleplay.CodeOf(err) == "code_expired":
 		err = errCodeExpired
 	case unknown && claim.DeviceHash != nil:
 		err = teleplay.ErrNotFound
@@ -116,7 +116,7 @@ func (l *Logins) ClaimTypedCode(ctx context.Context, d Device, code string) (cla
 	if _, err = l.catalog.Code(ctx, claim); !errors.Is(err, teleplay.ErrNotFound) {
 		return claim, false, err
 	}
-	if hasCode(err, "code_expired") {
+	if teleplay.CodeOf(err) == "code_expired" {
 		return claim, false, errCodeExpired
 	}
 	l.checker.o.Limits.CodeGuesses.Add(d.Address, code)
@@ -138,7 +138,7 @@ func (l *Logins) loginByCode(ctx context.Context, c teleplay.LoginCode, address 
 	}
 	s, err = l.catalog.SpendCode(ctx, c.ID, s)
 	if errors.Is(err, teleplay.ErrConflict) {
-		if hasCode(err, "access_denied") {
+		if teleplay.CodeOf(err) == "access_denied" {
 			return Login{}, errLoginRefused
 		}
 		return Login{}, errCodeExpired // the login code has expired, or another request of the device has already used it

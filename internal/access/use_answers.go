@@ -102,12 +102,7 @@ func (s *answers) toRenew(open []use, now time.Time) []use {
 	return slices.Collect(maps.Keys(uses))
 }
 
-func (s *answers) renewSoon() {
-	select {
-	case s.due <- struct{}{}:
-	default:
-	}
-}
+func (s *answers) renewSoon() { sleep.Wake(s.due) }
 
 // checkUse fails if a use has ended. issued is when the leader allowed it by making a ticket, and share is the share
 // through which the user saw the file then, or 0. If the leader does not answer, what this node has learnt last counts.

@@ -1,7 +1,6 @@
 package attach
 
 import (
-	"errors"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -13,7 +12,4 @@ var ErrUnavailable = teleplay.Fail(teleplay.ErrUnavailable, "channel_unavailable
 	After(3 * time.Second)
 
 // IsUnavailable reports whether err has the code of ErrUnavailable. It may come from another node.
-func IsUnavailable(err error) bool {
-	e, ok := errors.AsType[*teleplay.Error](err)
-	return ok && e.Code == ErrUnavailable.Code
-}
+func IsUnavailable(err error) bool { return teleplay.CodeOf(err) == ErrUnavailable.Code }

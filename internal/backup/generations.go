@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -219,12 +220,7 @@ func (s *Scheduler) CheckAfterPosting(ctx context.Context) error {
 }
 
 // checkSoon wakes Run up, and returns at once.
-func (s *Scheduler) checkSoon() {
-	select {
-	case s.woken <- struct{}{}:
-	default:
-	}
-}
+func (s *Scheduler) checkSoon() { sleep.Wake(s.woken) }
 
 // Checked is closed when Run has first tried to read the list, and has found no reason to stop.
 func (s *Scheduler) Checked() <-chan struct{} { return s.checked }

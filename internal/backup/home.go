@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/move/homecopy"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -40,12 +41,7 @@ const homeFailed = "the backup cannot be saved in DATA_DIR, so the nodes keep on
 
 // NoteRefusal says that the channel may be lost, and returns at once. The nodes then get a backup with the newest files.
 // It is not posted, so it does not count as failed.
-func (s *Scheduler) NoteRefusal() {
-	select {
-	case s.refused <- struct{}{}:
-	default:
-	}
-}
+func (s *Scheduler) NoteRefusal() { sleep.Wake(s.refused) }
 
 // copyAtHome makes a backup that is not posted: if one was asked for, if the key has none at home, and every
 // retryPause while the channel cannot be used. The leader's disk may be the next thing that is lost.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/ingest"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -102,10 +103,7 @@ func (r Recovery) step(ctx context.Context, first, last int32, senders *senders,
 	if err != nil {
 		return err
 	}
-	var nearby []teleplay.Update
-	for _, p := range posts {
-		nearby = append(nearby, p.Update)
-	}
+	nearby := slicesx.Map(posts, func(p teleplay.Post) teleplay.Update { return p.Update })
 	var files []teleplay.Recovered
 	documents := map[int64]bool{}
 	add := func() error {

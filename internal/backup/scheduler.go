@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -141,10 +142,7 @@ func (s *Scheduler) update(change func(*Status)) {
 func (s *Scheduler) CopyNow() {
 	s.update(func(status *Status) {
 		status.Busy = true
-		select {
-		case s.asked <- struct{}{}:
-		default:
-		}
+		sleep.Wake(s.asked)
 	})
 }
 

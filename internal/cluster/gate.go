@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -110,10 +111,7 @@ func (g *gate) problem() string {
 	if !c.Leads() {
 		return ""
 	}
-	var problems []string
-	for _, m := range g.otherVersions() {
-		problems = append(problems, upgradeText(m, c.Member(c.Self)))
-	}
+	problems := slicesx.Map(g.otherVersions(), func(m ring.Member) string { return upgradeText(m, c.Member(c.Self)) })
 	slices.Sort(problems)
 	return strings.Join(problems, " ")
 }

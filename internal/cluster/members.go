@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -58,12 +59,8 @@ func (c *Cluster) Members() []ring.Member {
 
 // Member returns what gossip says about a node, or the zero value.
 func (c *Cluster) Member(node string) ring.Member {
-	for _, m := range c.Ring.Members() {
-		if string(m.ID) == node {
-			return m
-		}
-	}
-	return ring.Member{}
+	m, _ := slicesx.Find(c.Ring.Members(), func(m ring.Member) bool { return string(m.ID) == node })
+	return m
 }
 
 // servesLibrary reports whether m is running and in service. A node is out of service if its protocol version or library differs from the leader's.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -98,12 +99,7 @@ func (sc *StorageChannels) Announce(storage posts.Storage) error {
 	return sc.follow(storage)
 }
 
-func (sc *StorageChannels) wake() {
-	select {
-	case sc.changed <- struct{}{}:
-	default:
-	}
-}
+func (sc *StorageChannels) wake() { sleep.Wake(sc.changed) }
 
 // Run polls the leader for the storage channels until ctx ends. On the leader, it notifies the followers of each change instead.
 func (sc *StorageChannels) Run(ctx context.Context) {

@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/internal/cluster/network"
 	"github.com/teleplay/teleplay/internal/keep/inventory"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/ring"
 )
 
@@ -91,12 +92,8 @@ func (u *unreachableNodes) answers(ctx context.Context, id ring.NodeID) bool {
 
 // InventoryOf returns the given index's entry for a node, which describes the node and its disk. It returns the zero value if there is no entry.
 func InventoryOf(index *inventory.Index, id ring.NodeID) inventory.Node {
-	for _, n := range index.Nodes() {
-		if n.ID == string(id) {
-			return n
-		}
-	}
-	return inventory.Node{}
+	n, _ := slicesx.Find(index.Nodes(), func(n inventory.Node) bool { return n.ID == string(id) })
+	return n
 }
 
 // silentAt returns the name of a node at the given site that does not answer and has never reported what is on its disk, or "" if there is none.

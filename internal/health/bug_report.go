@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/health/bugreport"
 	"github.com/teleplay/teleplay/internal/health/calltrace"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api"
@@ -38,10 +39,7 @@ const (
 // WithTrace returns a copy of o that records all calls to Telegram in the given trace.
 // It also tells the trace which bot is the main bot, and which are helpers.
 func WithTrace(o telegram.Options, s *config.Settings, trace *calltrace.Trace) telegram.Options {
-	var helpers []int64
-	for _, token := range s.HelperTokens {
-		helpers = append(helpers, token.Bot())
-	}
+	helpers := slicesx.Map(s.HelperTokens, config.BotToken.Bot)
 	trace.SetBots(s.BotToken.Bot(), helpers)
 	o.Trace = trace
 	return o

@@ -10,6 +10,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -58,10 +59,7 @@ func (a AttachedThumbnails) Run(ctx context.Context) {
 }
 
 func (a AttachedThumbnails) downloadPage(ctx context.Context, files []teleplay.File, resting *recent.Map[int64, bool]) error {
-	var posts []int32
-	for _, f := range files {
-		posts = append(posts, f.Message)
-	}
+	posts := slicesx.Map(files, func(f teleplay.File) int32 { return f.Message })
 	if a.AwaitTurn != nil {
 		a.AwaitTurn(ctx, len(posts))
 	}

@@ -12,6 +12,7 @@
 package ingest
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"strings"
@@ -78,9 +79,7 @@ func FileName(u teleplay.Update) string {
 	if strings.Trim(name, "./") == "" || (fileKind(m) == teleplay.Video && (name == "video" || name == "mp4")) {
 		name = ""
 	}
-	if ext == "" {
-		ext = extensionByKind[m.Kind]
-	}
+	ext = cmp.Or(ext, extensionByKind[m.Kind])
 	if tags := OneLine(strings.ReplaceAll(songTitle(m), "/", "-")); !words.SaySomething(name) && words.SaySomething(tags) {
 		name = tags
 	}

@@ -158,8 +158,5 @@ func (w *worker) try(ctx context.Context, f teleplay.File) (_ string, err error)
 
 // pauseAfter returns the wait that an error asks for, between a second and a minute.
 func pauseAfter(err error) time.Duration {
-	if e, ok := errors.AsType[*teleplay.Error](err); ok {
-		return min(max(e.Retry, time.Second), time.Minute)
-	}
-	return time.Second
+	return min(max(teleplay.RetryAfter(err), time.Second), time.Minute)
 }

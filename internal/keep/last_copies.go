@@ -2,12 +2,12 @@ package keep
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -80,10 +80,7 @@ func (p *Planner) releasable(ctx context.Context, s *site, spans []Span) ([]Span
 	if len(spans) == 0 {
 		return spans, nil
 	}
-	var keys []posts.Key
-	for _, span := range spans {
-		keys = append(keys, span.Post)
-	}
+	keys := slicesx.Map(spans, func(span Span) posts.Key { return span.Post })
 	slices.SortFunc(keys, posts.Key.Compare)
 	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
 	defer cancel()
@@ -113,10 +110,7 @@ func (s *site) askAgain(old, now *list) {
 
 // postponeReleases pauses the releases of a site after releasable has failed. The caller holds p.mu.
 func (p *Planner) postponeReleases(s *site, err error) {
-	pause := confirmRetry
-	if e, ok := errors.AsType[*teleplay.Error](err); ok {
-		pause = max(pause, e.Retry)
-	}
+	pause := max(confirmRetry, teleplay.RetryAfter(err))
 	p.o.Log.Debug("checking the posts of chunks before their release failed, retrying", "retry_in", pause, "err", err)
 	s.nextRelease = time.Now().Add(pause)
 	s.outdate()

@@ -327,7 +327,7 @@ func (n *simNode) fill(ctx context.Context, id teleplay.ChunkID, size int, class
 				return
 			}
 		}
-		s.lineFree = later(s.lineFree, time.Now()).Add(time.Duration(int64(size) * int64(time.Second) / s.rate))
+		s.lineFree = teleplay.Later(s.lineFree, time.Now()).Add(time.Duration(int64(size) * int64(time.Second) / s.rate))
 		s.downloads, downloaded, took = append(s.downloads, id), true, time.Until(s.lineFree)+lineLatency
 	})
 	if ended := sleep.For(ctx, took); ended != nil || err != nil {

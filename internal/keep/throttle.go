@@ -84,7 +84,7 @@ func (t *throttle) started(j *job, running int) {
 		t.retrying = j
 	}
 	// The planner notices only in its next pass that a wait is over. That delay must not lower the rate.
-	t.next = later(t.next, j.started.Add(-passInterval))
+	t.next = teleplay.Later(t.next, j.started.Add(-passInterval))
 	t.charge(j.bytes())
 }
 
@@ -110,7 +110,7 @@ func (t *throttle) finished(j *job, r Result) (recovered bool) {
 		}
 		return retried
 	case FloodWait:
-		t.waitUntil = later(t.waitUntil, now.Add(max(r.Retry, minPause)))
+		t.waitUntil = teleplay.Later(t.waitUntil, now.Add(max(r.Retry, minPause)))
 	case DiskFull, DiskFailed:
 		t.chunks = minChunks
 	case PostGone:
@@ -173,11 +173,4 @@ func (b *backoff) fail(began time.Time, longest time.Duration) {
 		b.length = sleep.NextBackoff(b.length, minPause, longest)
 	}
 	b.failedAt = time.Now()
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }

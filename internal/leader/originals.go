@@ -29,9 +29,7 @@ func (p *ChannelParts) confirmSafe(ctx context.Context, originals []sources.File
 	}
 	files, err := p.leader.DB.Moves.Files(ctx, ids)
 	for _, f := range files {
-		for _, post := range f.Posts() {
-			numbers = append(numbers, post.Message)
-		}
+		numbers = append(numbers, teleplay.PostNumbers(f.Posts())...)
 	}
 	shown := p.posts.Existing(ctx, numbers)
 	for _, f := range files {

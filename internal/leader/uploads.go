@@ -116,9 +116,7 @@ func (p *ChannelParts) confirmReplaceable(ctx context.Context, results []sources
 		if c := p.leader.o.Inventory.CopyOf(f.File); c != whereabouts.Kept && c != whereabouts.Unknown {
 			continue
 		}
-		for _, post := range f.Posts() {
-			numbers = append(numbers, post.Message)
-		}
+		numbers = append(numbers, teleplay.PostNumbers(f.Posts())...)
 	}
 	// Ignore ErrNoAccess, which means that the bot cannot read the channel with these posts. The replaced files are not lost then:
 	// a move to another storage channel uploads them again from the nodes' disks, even if they are in the trash by that time.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -60,12 +61,10 @@ func (l *Library) trackFiles(ctx context.Context, watcher, film int32) ([]telepl
 // picturesOf returns the .sub file of an .idx file, or the zero value.
 func picturesOf(index teleplay.File, files []teleplay.File) teleplay.File {
 	stem, isIndex := strings.CutSuffix(strings.ToLower(index.Name), ".idx")
-	for _, f := range files {
-		if isIndex && f.Folder == index.Folder && strings.ToLower(f.Name) == stem+".sub" {
-			return f
-		}
-	}
-	return teleplay.File{}
+	f, _ := slicesx.Find(files, func(f teleplay.File) bool {
+		return isIndex && f.Folder == index.Folder && strings.ToLower(f.Name) == stem+".sub"
+	})
+	return f
 }
 
 // FilesBeside answers a question. It leaves out the files that do not belong to the film, or that the watcher does not see.

@@ -6,6 +6,7 @@ import (
 	"maps"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -56,10 +57,7 @@ func (f Films) List(ctx context.Context, q works.Query) ([]works.Outline, error)
 	if err != nil {
 		return nil, err
 	}
-	var ids []int32
-	for _, w := range page.Works {
-		ids = append(ids, w.ID)
-	}
+	ids := slicesx.Map(page.Works, func(w works.Work) int32 { return w.ID })
 	d, err := f.view.ItemDetails(ctx, nil, ids, items.WithTaglineAndIDs)
 	var all []works.Outline
 	for _, id := range ids {
@@ -128,10 +126,7 @@ func (f Films) Offers(ctx context.Context, site string, work int32, episodes []i
 	if err != nil {
 		return nil, err
 	}
-	var ids []int32
-	for _, version := range versions {
-		ids = append(ids, version.File.ID)
-	}
+	ids := slicesx.Map(versions, func(v works.FileVersion) int32 { return v.File.ID })
 	l = l.WithTracksOf(ctx, f.view.viewer, ids)
 	where, err := l.o.Catalog.Whereabouts(ctx)
 	var all []Offer

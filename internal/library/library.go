@@ -15,6 +15,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/filmindex"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -182,10 +183,7 @@ func (l *Library) notifyShown(files ...teleplay.File) {
 	if len(files) == 0 {
 		return
 	}
-	messages := make([]int32, len(files))
-	for i, f := range files {
-		messages[i] = f.Message
-	}
+	messages := slicesx.Map(files, func(f teleplay.File) int32 { return f.Message })
 	l.o.PrepareNext(messages)
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/catalog"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -56,12 +57,9 @@ func (up Uploader) status(u teleplay.ResumableUpload, err error) (receiver.Statu
 }
 
 // Unfinished returns the uploads that can be continued, the most recent one first.
-func (up Uploader) Unfinished(ctx context.Context) (list []receiver.Status, err error) {
+func (up Uploader) Unfinished(ctx context.Context) ([]receiver.Status, error) {
 	uploads, err := up.catalog.UnfinishedUploads(ctx, up.user)
-	for _, u := range uploads {
-		list = append(list, up.receiver.Status(u))
-	}
-	return list, err
+	return slicesx.Map(uploads, up.receiver.Status), err
 }
 
 // Cancel drops an upload, and stops its running requests and its post.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay/catalog"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -21,10 +22,7 @@ func (v *View) Works() WorkView { return WorkView{v.library, v.catalog, v.user} 
 // List returns one page of the works that match a query.
 func (v WorkView) List(ctx context.Context, q works.Query) (works.Page, error) {
 	page, err := v.catalog.WorkLists.List(ctx, v.user, q)
-	var shown []teleplay.File
-	for _, w := range page.Works[:min(len(page.Works), MaxPrepared)] {
-		shown = append(shown, w.Play)
-	}
+	shown := slicesx.Map(page.Works[:min(len(page.Works), MaxPrepared)], func(w works.Work) teleplay.File { return w.Play })
 	v.library.notifyShown(shown...)
 	return page, err
 }

@@ -8,6 +8,7 @@ import (
 	"runtime/metrics"
 
 	"github.com/teleplay/teleplay/internal/config"
+	"github.com/teleplay/teleplay/internal/sleep"
 )
 
 const (
@@ -62,10 +63,7 @@ func notifyGC(ctx context.Context) <-chan struct{} {
 	watch = func() {
 		// Go calls the function that AddCleanup gets here after the next garbage collection.
 		runtime.AddCleanup(new([16]byte), func(struct{}) {
-			select {
-			case events <- struct{}{}:
-			default: // the receiver has not read the value for an earlier garbage collection yet, and one value is enough
-			}
+			sleep.Wake(events)
 			if ctx.Err() == nil {
 				watch()
 			}

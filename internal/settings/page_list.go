@@ -12,6 +12,7 @@ import (
 	"github.com/teleplay/teleplay/cache"
 	"github.com/teleplay/teleplay/internal/config"
 	"github.com/teleplay/teleplay/internal/settings/setting"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	api "github.com/teleplay/teleplay/node/api"
 )
@@ -56,12 +57,7 @@ var pageSettings = []pageSetting{
 }
 
 func findPageSetting(name string) (pageSetting, bool) {
-	for _, p := range pageSettings {
-		if p.name == name {
-			return p, true
-		}
-	}
-	return pageSetting{}, false
+	return slicesx.Find(pageSettings, func(p pageSetting) bool { return p.name == name })
 }
 
 func (pg *Page) showHelpers(into *setting.Setting) {

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -169,9 +170,7 @@ func (b *botClient) removeLane(l *lane) {
 func (b *botClient) lane(dc int) *lane {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if dc == 0 {
-		dc = b.homeDC
-	}
+	dc = cmp.Or(dc, b.homeDC)
 	if g, ok := b.groups[dc]; ok {
 		return g.lanes[0]
 	}

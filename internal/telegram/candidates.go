@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // candidate is a lane of a helper bot through which a part of a chunk could be requested, with what
@@ -125,9 +126,7 @@ func (p *Pool) findCandidates(j *job, now time.Time) (o obstacles) {
 // message now.
 func (p *Pool) noteUnresolved(o *obstacles, h *botClient, post locatedPost) {
 	if since, ok := p.resolving[resolveKey{h, post}]; ok {
-		if o.resolvingSince.IsZero() || since.After(o.resolvingSince) {
-			o.resolvingSince = since
-		}
+		o.resolvingSince = teleplay.Later(o.resolvingSince, since)
 		return
 	}
 	if wait := h.pauseLeft(methodGetMessages); wait > 0 {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram/internal/dial"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (
@@ -185,9 +186,7 @@ func (b *botClient) closeIdleLanes(now time.Time, since func(*lane) time.Time) (
 			idle := since(l)
 			// A lane that was never used has no time of its last use, so count only the time since the last additional
 			// lane was opened.
-			if idle.Before(g.changedAt) {
-				idle = g.changedAt
-			}
+			idle = teleplay.Later(idle, g.changedAt)
 			end := idle.Add(extraLaneIdleTime)
 			switch {
 			case !now.Before(end):
@@ -202,13 +201,7 @@ func (b *botClient) closeIdleLanes(now time.Time, since func(*lane) time.Time) (
 }
 
 func (g *laneGroup) remove(l *lane) {
-	var rest []*lane
-	for _, other := range g.lanes {
-		if other != l {
-			rest = append(rest, other)
-		}
-	}
-	g.lanes = rest
+	g.lanes = slices.DeleteFunc(slices.Clone(g.lanes), func(other *lane) bool { return other == l })
 }
 
 func (b *botClient) eachLane(f func(*lane)) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -102,10 +103,7 @@ func (b *MainBot) deleteFound(ctx context.Context, found tg.MessageClass) error 
 // deleteMessages asks Telegram to delete messages, and returns how many Telegram says it has
 // deleted.
 func (b *MainBot) deleteMessages(ctx context.Context, messages ...int32) (deleted int, err error) {
-	ids := make([]int, len(messages))
-	for i, m := range messages {
-		ids[i] = int(m)
-	}
+	ids := slicesx.Map(messages, func(m int32) int { return int(m) })
 	err = b.callOnce(ctx, "delete stored messages", func(ctx context.Context, api *tg.Client) error {
 		channel, err := b.storageChannel(ctx, api)
 		if err != nil {

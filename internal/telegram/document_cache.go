@@ -10,6 +10,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/recent"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/lazy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
@@ -159,12 +160,8 @@ func (b *botClient) fetchDocument(ctx context.Context, post locatedPost) (*docum
 
 // messageOf returns the message of a post from a response about its channel, or nil.
 func messageOf(post locatedPost, list []tg.MessageClass) tg.MessageClass {
-	for _, m := range list {
-		if m.GetID() == int(post.message()) {
-			return m
-		}
-	}
-	return nil
+	m, _ := slicesx.Find(list, func(m tg.MessageClass) bool { return m.GetID() == int(post.message()) })
+	return m
 }
 
 // documentOf returns where Telegram keeps the file of a post whose message m a bot has just

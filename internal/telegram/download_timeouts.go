@@ -50,7 +50,7 @@ func (p *Pool) handleTimeouts(now time.Time) {
 		}
 		end := since.Add(backgroundTimeout)
 		if req.job.urgency == teleplay.Urgent {
-			end = earlier(end, later(since, req.job.raisedAt).Add(urgentTimeout))
+			end = teleplay.Earlier(end, teleplay.Later(since, req.job.raisedAt).Add(urgentTimeout))
 		}
 		if now.Before(end) {
 			p.wakeBy(end)
@@ -73,28 +73,14 @@ func (p *Pool) handleTimeouts(now time.Time) {
 
 // deadline returns when the download of the chunk fails if no new part arrives.
 func (j *job) deadline() time.Time {
-	since, silence := later(j.lastProgress, j.raisedAt), backgroundStallTimeout
+	since, silence := teleplay.Later(j.lastProgress, j.raisedAt), backgroundStallTimeout
 	if j.urgency == teleplay.Urgent {
 		silence = urgentStallTimeout
 	}
 	if j.route == nil {
 		return since.Add(silence)
 	}
-	return earlier(since.Add(troubleTimeout), later(since, j.route.heardAt).Add(silence))
-}
-
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
-}
-
-func earlier(a, b time.Time) time.Time {
-	if b.Before(a) {
-		return b
-	}
-	return a
+	return teleplay.Earlier(since.Add(troubleTimeout), teleplay.Later(since, j.route.heardAt).Add(silence))
 }
 
 // resolveDelay returns how long a helper bot may take to read a storage message before another

@@ -33,10 +33,7 @@ func (p *Pool) PrefetchReferences(messages []int32) {
 		}
 	}
 	p.prefetchQueue = p.prefetchQueue[max(0, len(p.prefetchQueue)-prefetchQueueMax):]
-	select {
-	case p.prefetchSignal <- struct{}{}:
-	default:
-	}
+	sleep.Wake(p.prefetchSignal)
 }
 
 // prefetchLoop fetches the file references of the storage messages in prefetchQueue, until ctx
@@ -105,12 +102,7 @@ func (p *Pool) prefetchByAll(ctx context.Context, list []locatedPost) {
 func (p *Pool) playerWaits() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, j := range p.jobs {
-		if j.urgency == teleplay.Urgent {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.jobs, func(j *job) bool { return j.urgency == teleplay.Urgent })
 }
 
 // nextPage removes up to 100 storage messages from prefetchQueue, the newest first, and returns

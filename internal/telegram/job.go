@@ -2,6 +2,7 @@ package telegram
 
 import (
 	"cmp"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -155,12 +156,7 @@ func (j *job) removeRequest(req *partRequest) {
 }
 
 func (j *job) hasOpenRequest() bool {
-	for _, req := range j.requests {
-		if !req.timedOut {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(j.requests, func(req *partRequest) bool { return !req.timedOut })
 }
 
 // inTrouble reports whether the last request has failed in a way that passes by itself.
@@ -175,7 +171,7 @@ func (j *job) inTrouble() bool {
 // noteLineIsBusy keeps a download that only waits for its turn from failing, as long as Telegram sends other bytes.
 func (j *job) noteLineIsBusy(lastBytesAt time.Time) {
 	if !j.inTrouble() {
-		j.lastProgress = later(j.lastProgress, lastBytesAt)
+		j.lastProgress = teleplay.Later(j.lastProgress, lastBytesAt)
 	}
 }
 

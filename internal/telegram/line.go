@@ -174,11 +174,11 @@ func (p *Pool) noteRequest(req *partRequest, now time.Time) {
 func (p *Pool) noteBytes(req *partRequest, f flow.Frame, now time.Time) {
 	delivered, _ := p.connector.meter.Delivered()
 	p.line.Add(req.mark, delivered, now)
-	p.spanFrom, p.lastRoute = later(p.spanFrom, req.mark.At), req.lane.Route
+	p.spanFrom, p.lastRoute = teleplay.Later(p.spanFrom, req.mark.At), req.lane.Route
 	req.lane.AddResponse(now, req.bytes)
 	if f.Size > 0 && !f.Began.Before(req.mark.At) {
 		req.lane.Route.AddFrame(f, req.mark.At, req.slowStart, &p.line)
-		p.hedger.Record(req.lane.dc, f.Began.Sub(later(req.mark.At, f.Previous)))
+		p.hedger.Record(req.lane.dc, f.Began.Sub(teleplay.Later(req.mark.At, f.Previous)))
 	}
 }
 

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,9 +57,7 @@ func (p *Pool) locateWith(ctx context.Context, key posts.Key, ask func(context.C
 			return locatedPost{}, fmt.Errorf("locate post %d: %w", key.Number, locateError(ctx, err))
 		}
 	}
-	if key.Tag == 0 {
-		key.Tag = s.Address.Tag
-	}
+	key.Tag = cmp.Or(key.Tag, s.Address.Tag)
 	post := locatedPost{key, s.Address, s.Address.Channel, s.Document}
 	if s.Address.IsZero() {
 		post.channel = p.connector.storage().First

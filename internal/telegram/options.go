@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/rsa"
@@ -97,31 +98,21 @@ func (o Options) LogValue() slog.Value {
 func (o Options) String() string { return o.LogValue().String() }
 
 func (o Options) withDefaults() Options {
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	if o.Dial == nil {
 		o.Dial = (&net.Dialer{Timeout: 10 * time.Second}).DialContext
 	}
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	if o.LoginBackoff == 0 {
-		o.LoginBackoff = minLoginBackoff
-	}
+	o.LoginBackoff = cmp.Or(o.LoginBackoff, minLoginBackoff)
 	if o.Rand == nil {
 		o.Rand = rand.Reader
 	}
-	if o.Lanes == 0 {
-		o.Lanes = 2
-	}
-	if o.MaxLanes == 0 {
-		o.MaxLanes = 8
-	}
+	o.Lanes = cmp.Or(o.Lanes, 2)
+	o.MaxLanes = cmp.Or(o.MaxLanes, 8)
 	o.MaxLanes = max(o.MaxLanes, o.Lanes)
-	if o.MaxReferenceAge == 0 {
-		o.MaxReferenceAge = time.Hour
-	}
+	o.MaxReferenceAge = cmp.Or(o.MaxReferenceAge, time.Hour)
 	return o
 }
 

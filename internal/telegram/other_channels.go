@@ -9,6 +9,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram/internal/anychannel"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/membership"
@@ -123,10 +124,7 @@ func (b *botClient) noteDownloadError(post locatedPost, err error) error {
 
 // readPosts reads the messages of posts that are all in one channel. It fails at once while Telegram demands that the bot waits.
 func (b *botClient) readPosts(ctx context.Context, list ...locatedPost) ([]tg.MessageClass, error) {
-	ids := make([]int32, len(list))
-	for i, post := range list {
-		ids[i] = post.message()
-	}
+	ids := slicesx.Map(list, locatedPost.message)
 	if b.connector.elsewhere(list[0]).IsZero() {
 		messages, err := b.readStorageMessages(ctx, cmp.Or(list[0].channel, b.connector.storage().Current()), ids)
 		return messages, b.noteDownloadError(list[0], err) // the library may have moved during the request

@@ -1,6 +1,7 @@
 package telegram
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -62,9 +63,7 @@ func (o *otherProgram) noteMessage(m *tg.Message) {
 	if o.started.IsZero() || time.Unix(int64(m.Date), 0).Sub(o.started) < ownMessagesTime {
 		return
 	}
-	if o.firstNew == 0 {
-		o.firstNew = int32(m.ID)
-	}
+	o.firstNew = cmp.Or(o.firstNew, int32(m.ID))
 	if m.Out && strings.HasPrefix(m.Message, teleplay.OtherProgramNotice) {
 		o.found = true
 	}

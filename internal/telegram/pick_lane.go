@@ -16,7 +16,7 @@ func (p *Pool) pickLane(j *job, wanted uint64, u teleplay.Urgency, now time.Time
 			continue
 		}
 		next := j.plan.Next(wanted, p.mostParts(j, c, u, now))
-		from := later(now.Add(max(c.helper.budget.Wait(u <= teleplay.FirstWindow, now), 0)), c.lane.notBefore)
+		from := teleplay.Later(now.Add(max(c.helper.budget.Wait(u <= teleplay.FirstWindow, now), 0)), c.lane.notBefore)
 		if f := from.Add(c.lane.ExpectedTime(now, next.Limit())); !ok || f.Before(finish) {
 			best, r, start, finish, ok = c, next, from, f, true
 		}

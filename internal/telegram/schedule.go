@@ -43,7 +43,7 @@ func (p *Pool) schedule(now time.Time) {
 	p.handleTimeouts(now)
 	for _, h := range p.helpers {
 		// While somebody watches, idle lanes stay open: together they get a seek through TCP's slow start.
-		if next := h.closeIdleLanes(now, func(l *lane) time.Time { return later(l.IdleSince(now), p.viewedAt) }); !next.IsZero() {
+		if next := h.closeIdleLanes(now, func(l *lane) time.Time { return teleplay.Later(l.IdleSince(now), p.viewedAt) }); !next.IsZero() {
 			p.wakeBy(next)
 		}
 	}
@@ -114,7 +114,7 @@ func (p *Pool) requestNext(j *job, u teleplay.Urgency, now time.Time) bool {
 	j.noteLineIsBusy(p.lastBytesAt)
 	if !p.hasRoom(j, u, now) {
 		if u != teleplay.Urgent && len(j.requests) == 0 { // even after an error, it only waits for its turn
-			j.lastProgress = later(j.lastProgress, p.lastBytesAt)
+			j.lastProgress = teleplay.Later(j.lastProgress, p.lastBytesAt)
 		}
 		return false
 	}

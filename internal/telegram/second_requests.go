@@ -13,12 +13,12 @@ import (
 // bytes is not late: behind those on its lane until a later request there is answered, and behind those on the
 // line until any later request is. Neither does the time count in which this machine was asleep.
 func (p *Pool) lateSince(req *partRequest) time.Time {
-	since := later(req.mark.At, p.awakeAt)
+	since := teleplay.Later(req.mark.At, p.awakeAt)
 	if !req.passedOnLane {
-		since = later(since, req.lane.lastBytesAt)
+		since = teleplay.Later(since, req.lane.lastBytesAt)
 	}
 	if !req.passed {
-		since = later(since, p.lastBytesAt)
+		since = teleplay.Later(since, p.lastBytesAt)
 	}
 	return since
 }
@@ -37,7 +37,7 @@ func (p *Pool) notePassing(req *partRequest, place int) {
 // been passed, because the whole line may have stopped.
 func (p *Pool) hedge(req *partRequest, now time.Time) {
 	j := req.job
-	due := later(p.lateSince(req), p.busyAt).Add(p.hedger.Delay(req.lane.dc, req.lane.Route.Wait()))
+	due := teleplay.Later(p.lateSince(req), p.busyAt).Add(p.hedger.Delay(req.lane.dc, req.lane.Route.Wait()))
 	if req.late = !now.Before(due); !req.late {
 		p.wakeBy(due)
 		return

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -95,10 +96,9 @@ func (b *MainBot) SetCommands(ctx context.Context, list []teleplay.Command) erro
 
 // SetCommandsIn sets the menu for the people whose Telegram app has this language, which is a code of ISO 639-1.
 func (b *MainBot) SetCommandsIn(ctx context.Context, language string, list []teleplay.Command) error {
-	commands := make([]tg.BotCommand, len(list))
-	for i, c := range list {
-		commands[i] = tg.BotCommand{Command: c.Name, Description: c.Description}
-	}
+	commands := slicesx.Map(list, func(c teleplay.Command) tg.BotCommand {
+		return tg.BotCommand{Command: c.Name, Description: c.Description}
+	})
 	return b.callOnce(ctx, "set the commands in the bot's menu", func(ctx context.Context, api *tg.Client) error {
 		_, err := api.BotsSetBotCommands(ctx, &tg.BotsSetBotCommandsRequest{
 			Scope: &tg.BotCommandScopeDefault{}, LangCode: language, Commands: commands,

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -68,12 +69,7 @@ func (b *MainBot) watchChannel(ctx context.Context) {
 }
 
 // checkChannelSoon brings the next check forward, unless the checks are frequent already. It does not block.
-func (b *MainBot) checkChannelSoon() {
-	select {
-	case b.refused <- struct{}{}:
-	default:
-	}
-}
+func (b *MainBot) checkChannelSoon() { sleep.Wake(b.refused) }
 
 func (b *MainBot) checkChannel(ctx context.Context, api *tg.Client) error {
 	channel, err := findChannel(ctx, api, b.connector.apiChannelID())

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -168,10 +169,7 @@ func asFileError(err error, kinds ...errpolicy.Kind) error {
 
 // read reads messages of the person, and returns the posts for their files.
 func (s sentFiles) read(ctx context.Context, list []teleplay.Forward) (files []tg.InputSingleMedia, err error) {
-	var ids []int32
-	for _, f := range list {
-		ids = append(ids, f.Message)
-	}
+	ids := slicesx.Map(list, func(f teleplay.Forward) int32 { return f.Message })
 	response, err := s.api.MessagesGetMessages(ctx, tgconv.InputMessages(ids))
 	if err != nil {
 		return nil, err

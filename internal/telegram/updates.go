@@ -11,6 +11,7 @@ import (
 	"github.com/gotd/td/telegram/updates"
 	"github.com/gotd/td/tg"
 
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/telegram/internal/tgconv"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -130,12 +131,7 @@ func (f *feed) forward(ctx context.Context, m *updates.Manager) {
 }
 
 // wantDifference makes forward request missed updates from Telegram (getDifference).
-func (f *feed) wantDifference() {
-	select {
-	case f.differenceWanted <- struct{}{}:
-	default: // a call of getDifference is planned already, and one is enough
-	}
-}
+func (f *feed) wantDifference() { sleep.Wake(f.differenceWanted) }
 
 // isBehind reports whether updates up to the number pts have not reached gotd's updates manager. It
 // returns false if the manager only waits for the bot to read earlier updates.

@@ -196,10 +196,7 @@ func (f *feed) readPrivateMessages(ctx context.Context, ids []int32) (list []tg.
 		if !errors.Is(err, teleplay.ErrUnavailable) {
 			return list, err
 		}
-		wait := maxReconnectBackoff
-		if own := (*teleplay.Error)(nil); errors.As(err, &own) {
-			wait = max(wait, own.Retry)
-		}
+		wait := max(maxReconnectBackoff, teleplay.RetryAfter(err))
 		if sleep.For(ctx, wait) != nil {
 			return nil, err
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/uploader/originals"
 )
 
@@ -65,10 +66,7 @@ type collection []*entry
 
 // update returns the collection for a new search. It keeps the entries of the files that are still there.
 func (c collection) update(files []originals.File) collection {
-	known := make(map[string]*entry, len(c))
-	for _, e := range c {
-		known[e.Path] = e
-	}
+	known := slicesx.ByKey(c, func(e *entry) string { return e.Path })
 	next := make(collection, len(files))
 	for i, f := range files {
 		e := known[f.Path]
@@ -119,11 +117,6 @@ func (c collection) ready() (ready collection) {
 }
 
 // open returns the entries that have not ended.
-func (c collection) open() (open collection) {
-	for _, e := range c {
-		if !e.ended {
-			open = append(open, e)
-		}
-	}
-	return open
+func (c collection) open() collection {
+	return slicesx.Filter(c, func(e *entry) bool { return !e.ended })
 }

@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/uploader/client"
 )
 
@@ -92,10 +93,7 @@ func (r *run) readInFull(ctx context.Context, t *task) (read bool, err error) {
 
 // ask sets the finding of each task. If the server refuses the request, ask halves it until it knows for which files.
 func (r *run) ask(ctx context.Context, tasks []*task) error {
-	files := make([]client.File, len(tasks))
-	for i, t := range tasks {
-		files[i] = t.about
-	}
+	files := slicesx.Map(tasks, func(t *task) client.File { return t.about })
 	var findings []client.Finding
 	err := r.retry.Do(ctx, func() (err error) {
 		findings, err = r.client.Check(ctx, files, r.DryRun)

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // LabelBook is the Label of each song of an album that is an audiobook.
@@ -67,12 +69,7 @@ func (s song) isNamedAsChapter() bool { return hasWordOf(cmp.Or(s.Tags.Title, s.
 
 // most reports whether more than half of the songs meet a condition.
 func (a album) most(meets func(song) bool) bool {
-	n := 0
-	for _, s := range a.songs {
-		if meets(s) {
-			n++
-		}
-	}
+	n := slicesx.Count(a.songs, meets)
 	return 2*n > len(a.songs)
 }
 

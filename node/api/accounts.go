@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -133,11 +134,7 @@ type newAppPasswordJSON struct {
 // listAppPasswords handles GET /api/auth/app-passwords: it lists the user's app passwords.
 func (accountRoutes) listAppPasswords(ctx context.Context, q *request) error {
 	all, err := q.accounts().AppPasswords(ctx, q.viewer)
-	out := []appPasswordJSON{}
-	for _, p := range all {
-		out = append(out, describeAppPassword(p))
-	}
-	return q.respond(200, out, err)
+	return q.respond(200, slicesx.Map(all, describeAppPassword), err)
 }
 
 // addAppPassword handles POST /api/auth/app-passwords: it creates an app password.

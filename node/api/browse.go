@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -177,7 +178,7 @@ type albumViewJSON struct {
 // listAlbums handles GET /api/albums.
 func (browseRoutes) listAlbums(ctx context.Context, q *request) error {
 	albums, err := q.view().Albums(ctx)
-	return q.respond(200, shapes.List(albums, newAlbumJSON), err)
+	return q.respond(200, slicesx.Map(albums, newAlbumJSON), err)
 }
 
 // getAlbum handles GET /api/albums/{album}: it returns an album with its songs.

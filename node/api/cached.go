@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -85,9 +86,6 @@ func (rt cacheRoutes) getCached(ctx context.Context, q *request, id int32) error
 	}
 	site := q.site()
 	c := rt.connection(site)
-	out := cachedJSON{f.Size, []byteRangeJSON{}, c.Telegram, c.Rate}
-	for _, r := range rt.ranges(site, f) {
-		out.Ranges = append(out.Ranges, byteRangeJSON{r.Start, r.End()})
-	}
-	return q.respond(200, out, nil)
+	ranges := slicesx.Map(rt.ranges(site, f), func(r teleplay.Range) byteRangeJSON { return byteRangeJSON{r.Start, r.End()} })
+	return q.respond(200, cachedJSON{f.Size, ranges, c.Telegram, c.Rate}, nil)
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay/internal/attach"
-	"github.com/teleplay/teleplay/node/api/internal/shapes"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // channelRoutes attach Telegram channels to a person's library, and detach them.
@@ -64,7 +64,7 @@ type channelListJSON struct {
 // listChannels handles GET /api/channels.
 func (channelRoutes) listChannels(ctx context.Context, q *request) error {
 	channels, candidates, err := q.library().Channels(ctx, q.viewer)
-	return q.respond(200, channelListJSON{shapes.List(channels, newChannelJSON), shapes.List(candidates, newChannelCandidateJSON)}, err)
+	return q.respond(200, channelListJSON{slicesx.Map(channels, newChannelJSON), slicesx.Map(candidates, newChannelCandidateJSON)}, err)
 }
 
 // attachChannel handles POST /api/channels.

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -107,17 +108,13 @@ func describeError(err error) (code, detail string, retry time.Duration) {
 	if errors.As(err, &e) {
 		code, detail, retry = e.Code, e.Detail, e.Retry
 	}
-	if retry == 0 {
-		retry = 2 * time.Second
-	}
+	retry = cmp.Or(retry, 2*time.Second)
 	for _, k := range defaultErrors {
 		if errors.Is(err, k.Kind) {
 			if errcodes.Status[code] == 0 {
 				code = k.Code
 			}
-			if detail == "" {
-				detail = k.Detail
-			}
+			detail = cmp.Or(detail, k.Detail)
 			return code, detail, retry
 		}
 	}

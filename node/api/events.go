@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -67,12 +68,7 @@ func (rt eventRoutes) streamEvents(ctx context.Context, q *request) error {
 	// The event stream continues after the handler has returned, so its queries cannot use the
 	// context of the handler.
 	f.ctx, f.cancel = context.WithCancel(context.Background())
-	endWatch, err := rt.access.Watch(q.viewer, func() {
-		select {
-		case f.accessEnded <- struct{}{}:
-		default:
-		}
-	})
+	endWatch, err := rt.access.Watch(q.viewer, func() { sleep.Wake(f.accessEnded) })
 	if err != nil {
 		f.cancel()
 		release()

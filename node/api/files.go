@@ -7,6 +7,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/keep/athome"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -143,11 +144,8 @@ func (rt fileRoutes) duplicates(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	groups, err := q.view().Duplicates(ctx, page, perPage)
-	c, out := rt.forViewer(ctx, q), make([]duplicateJSON, 0, len(groups))
-	for _, files := range groups {
-		out = append(out, duplicateJSON{c.Files(files)})
-	}
-	return q.respond(200, out, err)
+	c := rt.forViewer(ctx, q)
+	return q.respond(200, slicesx.Map(groups, func(files []teleplay.File) duplicateJSON { return duplicateJSON{c.Files(files)} }), err)
 }
 
 type storageJSON struct {

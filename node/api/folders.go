@@ -8,6 +8,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -81,11 +82,7 @@ func (rt folderRoutes) folderTree(ctx context.Context, q *request) error {
 // subtrees returns the folders in parent, each with all folders below it. below contains, for each
 // folder ID, the folders in that folder.
 func subtrees(c shapes.Maker, below map[int32][]teleplay.Folder, parent int32) []folderTreeJSON {
-	out := make([]folderTreeJSON, 0, len(below[parent]))
-	for _, f := range below[parent] {
-		out = append(out, folderTreeJSON{c.Folder(f), subtrees(c, below, f.ID)})
-	}
-	return out
+	return slicesx.Map(below[parent], func(f teleplay.Folder) folderTreeJSON { return folderTreeJSON{c.Folder(f), subtrees(c, below, f.ID)} })
 }
 
 // addFolder handles POST /api/folders: it creates a folder.
@@ -198,11 +195,7 @@ type shareJSON struct {
 }
 
 func sharesJSON(shares []teleplay.Share) []shareJSON {
-	out := make([]shareJSON, 0, len(shares))
-	for _, s := range shares {
-		out = append(out, shareJSON{shapes.NullIfZero(s.Member), s.CanAdd})
-	}
-	return out
+	return slicesx.Map(shares, func(s teleplay.Share) shareJSON { return shareJSON{shapes.NullIfZero(s.Member), s.CanAdd} })
 }
 
 // listShares handles GET /api/folders/{id}/shares: it lists the members of a folder for its owner.
@@ -257,9 +250,6 @@ type personJSON struct {
 // listPeople handles GET /api/people: it lists the people that the user can share a folder with.
 func (folderRoutes) listPeople(ctx context.Context, q *request) error {
 	users, err := q.view().People(ctx)
-	out := []personJSON{}
-	for _, u := range users {
-		out = append(out, personJSON{u.ID, u.Name()})
-	}
+	out := slicesx.Map(users, func(u teleplay.User) personJSON { return personJSON{u.ID, u.Name()} })
 	return q.respond(200, out, err)
 }

@@ -250,11 +250,11 @@ func (a *API) tryForward(ctx context.Context, q *request, client string) error {
 		return errNoLeader
 	}
 	if err := a.forward(ctx, node, client, q); err != nil {
-		var e *teleplay.Error
-		if errors.As(err, &e) && (e.Code == "unreachable" || e.Code == "refused" || e.Code == "draining") {
+		code := teleplay.CodeOf(err)
+		if code == "unreachable" || code == "refused" || code == "draining" {
 			return errNoLeader // the leader has not received the request, or the request changes nothing, so this node may send it again
 		}
-		if (errors.Is(err, errLeaderSilent) || (e != nil && e.Code == "unanswered")) && q.route.effect != Writes {
+		if (errors.Is(err, errLeaderSilent) || code == "unanswered") && q.route.effect != Writes {
 			return errNoLeader
 		}
 		return err

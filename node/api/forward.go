@@ -158,8 +158,7 @@ func (a *API) isSilent(ctx context.Context, node string) bool {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	_, err := a.o.Peers.Call(ctx, node, "pulse", nil)
-	var e *teleplay.Error
-	return errors.Is(err, context.DeadlineExceeded) || (errors.As(err, &e) && e.Code == "unreachable")
+	return errors.Is(err, context.DeadlineExceeded) || teleplay.CodeOf(err) == "unreachable"
 }
 
 func (r *forwardedBody) Read(p []byte) (int, error) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -25,7 +26,7 @@ type joinRequestJSON struct {
 // listRequests handles GET /api/admin/join-requests.
 func (joinRoutes) listRequests(ctx context.Context, q *request) error {
 	waiting, err := q.library().WaitingPeople(ctx, q.viewer)
-	return q.respond(200, shapes.List(waiting, func(r teleplay.JoinRequest) joinRequestJSON {
+	return q.respond(200, slicesx.Map(waiting, func(r teleplay.JoinRequest) joinRequestJSON {
 		name := teleplay.User{FirstName: r.Person.FirstName, LastName: r.Person.LastName}.Name()
 		return joinRequestJSON{r.ID, cleanText(name, maxDeviceName), shapes.NullIfEmpty(r.Person.Username), r.Person.ID}
 	}), err)

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -90,7 +91,7 @@ func (keepRoutes) listKeeps(ctx context.Context, q *request, k *athome.Keeper) e
 		return err
 	}
 	l, err := k.LimitAt(ctx, q.person())
-	return q.respond(200, keepListJSON{shapes.List(keeps, q.keepJSON), l.Bytes, l.Default, l.Max, l.Used, k.OwnSite(q.person())}, err)
+	return q.respond(200, keepListJSON{slicesx.Map(keeps, q.keepJSON), l.Bytes, l.Default, l.Max, l.Used, k.OwnSite(q.person())}, err)
 }
 
 // addKeep handles POST /api/keeps: it keeps a file, a folder, a season, a series or a list at home.

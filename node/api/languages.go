@@ -7,8 +7,8 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/texts/wording"
-	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
 // languageRoutes read and change the languages that a person prefers for sound and subtitles.
@@ -28,7 +28,7 @@ type languageJSON struct {
 }
 
 func newLanguagesJSON(l playback.Languages) languagesJSON {
-	offered := shapes.List(l.Offered(), func(code string) languageJSON { return languageJSON{code, playback.LanguageName(code)} })
+	offered := slicesx.Map(l.Offered(), func(code string) languageJSON { return languageJSON{code, playback.LanguageName(code)} })
 	mode := cmp.Or(l.Mode, playback.OnlyForced) // older apps know only three modes
 	return languagesJSON{append([]string{}, l.Audio...), append([]string{}, l.Subtitles...), mode, l.Mode == playback.AsMarked, offered}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/teleplay/teleplay/internal/keep/athome"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 type lastCopiesJSON struct {
@@ -26,10 +27,7 @@ func (storageRoutes) countLastCopies(ctx context.Context, q *request) error {
 	copies, err := q.library().LastCopies(ctx, q.viewer, *folder)
 	out := newLastCopiesJSON(copies)
 	if withIDs {
-		out.FileIDs = copies.InTrash
-		for _, f := range copies.Files {
-			out.FileIDs = append(out.FileIDs, f.ID)
-		}
+		out.FileIDs = append(copies.InTrash, teleplay.FileIDs(copies.Files)...)
 	}
 	return q.respond(200, out, err)
 }

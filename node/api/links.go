@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -69,7 +70,7 @@ func (rt linkRoutes) linkJSON(l teleplay.Link) linkJSON {
 // listLinks handles GET /api/links: it lists the public links of the user.
 func (rt linkRoutes) listLinks(ctx context.Context, q *request) error {
 	links, err := q.view().Links(ctx)
-	return q.respond(200, shapes.List(links, rt.linkJSON), err)
+	return q.respond(200, slicesx.Map(links, rt.linkJSON), err)
 }
 
 // maxLinkSeconds is the longest time, in seconds, for which the creator of a public link can make

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/lists"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -63,7 +64,7 @@ func (rt listRoutes) listLists(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	all, err := q.view().Lists().All(ctx, lists.Ref(ref))
-	return q.respond(200, map[string]any{"lists": shapes.List(all, func(l lists.List) shapes.ListHead {
+	return q.respond(200, map[string]any{"lists": slicesx.Map(all, func(l lists.List) shapes.ListHead {
 		out := shapes.NewListHead(l)
 		out.PictureURLs = rt.withoutBadges().Pictures(l.Entries)
 		if asks {
@@ -89,7 +90,7 @@ func (rt listRoutes) getList(ctx context.Context, q *request, id int32) error {
 		return q.invalid
 	}
 	l, err := q.view().Lists().Page(ctx, id, page)
-	out := listViewJSON{ListHead: shapes.NewListHead(l), Items: shapes.List(l.Entries, rt.forViewer(ctx, q).ListItem)}
+	out := listViewJSON{ListHead: shapes.NewListHead(l), Items: slicesx.Map(l.Entries, rt.forViewer(ctx, q).ListItem)}
 	if page.From < l.Count-page.Limit {
 		out.NextCursor = new(strconv.Itoa(page.From + page.Limit))
 	}
@@ -106,7 +107,7 @@ func (rt listRoutes) getQueue(ctx context.Context, q *request, id int32) error {
 		return q.invalid
 	}
 	files, err := q.view().Lists().Queue(ctx, id, order)
-	return q.respond(200, map[string]any{"files": shapes.List(files, rt.forViewer(ctx, q).File)}, err)
+	return q.respond(200, map[string]any{"files": slicesx.Map(files, rt.forViewer(ctx, q).File)}, err)
 }
 
 // addList handles POST /api/lists. It reads an .m3u file before it calls idempotent, whose transaction must not wait for Telegram.
@@ -220,7 +221,7 @@ type playlistEntryJSON struct {
 func (rt listRoutes) getPlaylistFile(ctx context.Context, q *request, id int32) error {
 	entries, more, err := q.view().Lists().ReadFile(ctx, rt.streams, id)
 	c := rt.forViewer(ctx, q)
-	return q.respond(200, map[string]any{"truncated": more, "entries": shapes.List(entries, func(e library.PlaylistEntry) playlistEntryJSON {
+	return q.respond(200, map[string]any{"truncated": more, "entries": slicesx.Map(entries, func(e library.PlaylistEntry) playlistEntryJSON {
 		if e.File == nil {
 			return playlistEntryJSON{Title: e.Title}
 		}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"time"
@@ -68,10 +69,7 @@ func (rt loginRoutes) refreshLogin(ctx context.Context, q *request) error {
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
-	token := in.Token
-	if token == "" {
-		token = in.Old
-	}
+	token := cmp.Or(in.Token, in.Old)
 	if token == "" {
 		if token = string(q.Request.Header.Cookie(refreshCookieName(q.https))); token != "" && !rt.isOwnOrigin(q) {
 			return errForeignOrigin

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works/lookup"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
@@ -140,7 +141,7 @@ func (lookupRoutes) listCandidates(ctx context.Context, q *request, l *lookup.Se
 		return invalidInput("query", texts.New("the query must have at most 200 characters"))
 	}
 	chosen, found, err := l.Candidates(ctx, q.viewer.User.ID, id, in.Query)
-	return q.respond(200, candidatesJSON{chosen, shapes.List(found, func(c lookup.Candidate) candidateJSON {
+	return q.respond(200, candidatesJSON{chosen, slicesx.Map(found, func(c lookup.Candidate) candidateJSON {
 		return candidateJSON{
 			Match:         c.Match,
 			Provider:      c.Source.Provider,

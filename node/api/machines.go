@@ -6,7 +6,7 @@ import (
 	"net/netip"
 
 	"github.com/teleplay/teleplay/internal/cluster/machines"
-	"github.com/teleplay/teleplay/node/api/internal/shapes"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // machineRoutes invite and remove machines.
@@ -48,7 +48,7 @@ func withMachines(h func(context.Context, *request, *machines.Service) error) ha
 // listMachines handles GET /api/admin/machines.
 func (machineRoutes) listMachines(ctx context.Context, q *request, s *machines.Service) error {
 	o, err := s.Overview(ctx, q.viewer.User.ID)
-	invitations := shapes.List(o.Invitations, newInvitationJSON)
+	invitations := slicesx.Map(o.Invitations, newInvitationJSON)
 	return q.respond(200, machinesJSON{o.Machines, invitations, o.Removal, o.Alone, o.Address, o.HasVPN, o.InContainer, o.Ports}, err)
 }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -116,15 +117,9 @@ type Options struct {
 
 // New creates the HTTP API of a node. Run starts it.
 func New(o Options) *API {
-	if o.AccessLife == 0 {
-		o.AccessLife = 15 * time.Minute
-	}
-	if o.LinkLife == 0 {
-		o.LinkLife = 30 * 24 * time.Hour
-	}
-	if o.Grace == 0 {
-		o.Grace = 5 * time.Second
-	}
+	o.AccessLife = cmp.Or(o.AccessLife, 15*time.Minute)
+	o.LinkLife = cmp.Or(o.LinkLife, 30*24*time.Hour)
+	o.Grace = cmp.Or(o.Grace, 5*time.Second)
 	if o.Now == nil {
 		o.Now = time.Now
 	}
@@ -138,9 +133,7 @@ func New(o Options) *API {
 		o.HTTPS = NoHTTPS{}
 	}
 	o.setSingleNodeDefaults()
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	a := &API{
 		o:                 o,
 		lifetime:          &lifetime{},

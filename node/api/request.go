@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -88,10 +89,7 @@ func decodeJSON(b []byte, v any) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &wrong):
-		name := wrong.Field
-		if name == "" {
-			name = "body"
-		}
+		name := cmp.Or(wrong.Field, "body")
 		return invalidField(name, "this field does not accept the JSON value: "+wrong.Value)
 	}
 	return teleplay.Fail(teleplay.ErrInvalid, "bad_request", "The request body is not valid JSON.")

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -54,7 +55,7 @@ func (rt browseRoutes) listVersions(ctx context.Context, q *request, id int32) e
 		return err
 	}
 	c := rt.forViewer(ctx, q)
-	return q.respond(200, fileVersionListJSON{shapes.List(all, func(v works.FileVersion) fileVersionJSON {
+	return q.respond(200, fileVersionListJSON{slicesx.Map(all, func(v works.FileVersion) fileVersionJSON {
 		return fileVersionJSON{
 			File: c.File(v.File), Name: shapes.NullIfEmpty(v.Name), Resolution: shapes.NullIfEmpty(v.Resolution),
 			Languages: append([]string{}, v.Languages...), SameCut: v.SameCut, Smaller: v.Smaller,

@@ -5,6 +5,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
 
@@ -74,7 +75,7 @@ func (storageRoutes) getChannelState(ctx context.Context, q *request) error {
 		ChannelLost bool `json:"channel_lost"`
 		attach.Loss
 		LostChannels []channelJSON `json:"lost_channels,omitempty"`
-	}{losses.Storage, losses.Loss, shapes.List(losses.Attached, newChannelJSON)}, err)
+	}{losses.Storage, losses.Loss, slicesx.Map(losses.Attached, newChannelJSON)}, err)
 }
 
 // listLostFiles handles GET /api/lost-files.
@@ -84,7 +85,7 @@ func (storageRoutes) listLostFiles(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	files, total, err := q.library().LostFiles(ctx, q.viewer, page, perPage)
-	return q.respond(200, lostFilesJSON{shapes.List(files, newLostFileJSON), total, page, perPage}, err)
+	return q.respond(200, lostFilesJSON{slicesx.Map(files, newLostFileJSON), total, page, perPage}, err)
 }
 
 // sendAgain handles POST /api/files/{id}/send-again.
@@ -95,7 +96,7 @@ func (storageRoutes) sendAgain(ctx context.Context, q *request, id int32) error 
 // getSafety handles GET /api/admin/safety.
 func (storageRoutes) getSafety(ctx context.Context, q *request) error {
 	s, err := q.library().Safety(ctx, q.viewer)
-	return q.respond(200, safetyJSON{amountJSON(s.All), amountJSON(s.AtHome), s.RoomNeeded, shapes.List(s.Irreplaceable, newSuggestedFolderJSON)}, err)
+	return q.respond(200, safetyJSON{amountJSON(s.All), amountJSON(s.AtHome), s.RoomNeeded, slicesx.Map(s.Irreplaceable, newSuggestedFolderJSON)}, err)
 }
 
 // getMove handles GET /api/admin/channel.

@@ -102,9 +102,7 @@ func (rt ticketRoutes) folderPlaylist(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	if name == "" {
-		name = "TelePlay"
-	}
+	name = cmp.Or(name, "TelePlay")
 	if len(files) > maxPlaylist {
 		name, files = fmt.Sprintf("%s (1-%d)", name, maxPlaylist), files[:maxPlaylist]
 	}

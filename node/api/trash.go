@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -63,10 +64,7 @@ func (trashRoutes) listTrash(ctx context.Context, q *request) error {
 		return q.invalid
 	}
 	items, total, err := q.view().Trash(ctx, query)
-	out := trashJSON{make([]trashedJSON, 0, len(items)), total, page, perPage, int(q.leader.parts.TrashLife / (24 * time.Hour))}
-	for _, i := range items {
-		out.Items = append(out.Items, newTrashedJSON(i))
-	}
+	out := trashJSON{slicesx.Map(items, newTrashedJSON), total, page, perPage, int(q.leader.parts.TrashLife / (24 * time.Hour))}
 	return q.respond(200, out, err)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -123,11 +124,7 @@ func (uploadRoutes) checkUploads(ctx context.Context, q *request) error {
 		}
 	}
 	results, err := q.editor().CheckUploads(ctx, in.FolderID, files, in.DryRun)
-	out := checkedFilesJSON{[]checkedFileJSON{}}
-	for _, r := range results {
-		out.Files = append(out.Files, newCheckedFileJSON(r))
-	}
-	return q.respond(200, out, err)
+	return q.respond(200, checkedFilesJSON{slicesx.Map(results, newCheckedFileJSON)}, err)
 }
 
 type readBackJSON struct {

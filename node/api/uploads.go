@@ -16,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/ingest/receiver"
 	"github.com/teleplay/teleplay/internal/ingest/sources"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/httpbody"
@@ -106,10 +107,7 @@ type rangeJSON struct {
 }
 
 func newUploadJSON(u receiver.Status) uploadJSON {
-	missing := []rangeJSON{}
-	for _, r := range u.Missing {
-		missing = append(missing, rangeJSON{r.Start, r.End()})
-	}
+	missing := slicesx.Map(u.Missing, func(r teleplay.Range) rangeJSON { return rangeJSON{r.Start, r.End()} })
 	out := uploadJSON{
 		ID:             u.ID,
 		FolderID:       u.Folder,
@@ -140,10 +138,7 @@ type uploadsJSON struct {
 // listUploads handles GET /api/uploads: it lists the user's unfinished uploads.
 func (uploadRoutes) listUploads(ctx context.Context, q *request) error {
 	uploads, err := q.editor().Uploads().Unfinished(ctx)
-	out := uploadsJSON{q.library().MaxUploadSize(), []uploadJSON{}, sources.IsNoTrash(q.leader.parts.TrashLife)}
-	for _, u := range uploads {
-		out.Uploads = append(out.Uploads, newUploadJSON(u))
-	}
+	out := uploadsJSON{q.library().MaxUploadSize(), slicesx.Map(uploads, newUploadJSON), sources.IsNoTrash(q.leader.parts.TrashLife)}
 	return q.respond(200, out, err)
 }
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
@@ -31,7 +32,7 @@ type workSectionJSON struct {
 }
 
 func workSection(s works.Section) workSectionJSON {
-	return workSectionJSON{s.Label, s.Offset, s.Count, shapes.List(s.Parts, workSection)}
+	return workSectionJSON{s.Label, s.Offset, s.Count, slicesx.Map(s.Parts, workSection)}
 }
 
 func queryWorkKind(q *request) teleplay.WorkKind {
@@ -73,9 +74,9 @@ func (rt workRoutes) listWorks(ctx context.Context, q *request) error {
 	if errors.Is(err, teleplay.ErrNotFound) { // as in the list of files, an unknown folder is empty
 		err = nil
 	}
-	out := workListJSON{Works: shapes.List(page.Works, c.Work), NextCursor: shapes.NullIfEmpty(page.NextCursor)}
+	out := workListJSON{Works: slicesx.Map(page.Works, c.Work), NextCursor: shapes.NullIfEmpty(page.NextCursor)}
 	if query.Sections {
-		out.Total, out.Sections = &page.Total, shapes.List(page.Sections, workSection)
+		out.Total, out.Sections = &page.Total, slicesx.Map(page.Sections, workSection)
 	}
 	return q.respond(200, out, err)
 }
@@ -144,11 +145,11 @@ func (rt workRoutes) getWork(ctx context.Context, q *request, id int32) error {
 	c := rt.forViewer(ctx, q)
 	out := workViewJSON{
 		Work: c.Work(w.Work), OriginalTitle: shapes.NullIfEmpty(w.OriginalTitle), Plot: shapes.NullIfEmpty(w.Plot), Rating: shapes.NullIfEmpty(w.Rating),
-		Notes: shapes.List(w.Notes, texts.Message.String), NotesText: w.Notes, PosterChosen: w.PosterChosen,
+		Notes: slicesx.Map(w.Notes, texts.Message.String), NotesText: w.Notes, PosterChosen: w.PosterChosen,
 		CanChange: w.User == q.viewer.User.ID && q.viewer.Has(access.Change), SeriesKey: shapes.NullIfEmpty(w.SeriesKey),
 		Tagline: shapes.NullIfEmpty(w.Tagline),
-		People:  shapes.List(w.People, func(p works.Person) creditJSON { return creditJSON{p.Name, p.Job, shapes.NullIfEmpty(p.Role)} }),
-		Files: shapes.List(w.Files, func(f works.ViewFile) workFileJSON {
+		People:  slicesx.Map(w.People, func(p works.Person) creditJSON { return creditJSON{p.Name, p.Job, shapes.NullIfEmpty(p.Role)} }),
+		Files: slicesx.Map(w.Files, func(f works.ViewFile) workFileJSON {
 			return workFileJSON{c.File(f.File), f.Plot, f.VersionOf}
 		}),
 	}

@@ -3,6 +3,8 @@ package peer
 import (
 	"log/slog"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (
@@ -65,9 +67,7 @@ func (b *breaker) countWrong(now time.Time) bool {
 
 // block stops requests to the other node for at least the time d.
 func (b *breaker) block(now time.Time, d time.Duration) {
-	if until := now.Add(d); until.After(b.blockedUntil) {
-		b.blockedUntil = until
-	}
+	b.blockedUntil = teleplay.Later(b.blockedUntil, now.Add(d))
 }
 
 // probeDone records whether the other node has answered a probe.

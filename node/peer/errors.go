@@ -1,6 +1,7 @@
 package peer
 
 import (
+	"cmp"
 	"errors"
 	"strconv"
 	"time"
@@ -55,9 +56,7 @@ func encodeError(err error) (code int, reason string, retry time.Duration) {
 // before the next try.
 func decodeError(code int, reason string, retry time.Duration) error {
 	kind := teleplay.ErrUnavailable
-	if reason == "" {
-		reason = "failed"
-	}
+	reason = cmp.Or(reason, "failed")
 	switch code {
 	case fasthttp.StatusForbidden:
 		return errRefused

@@ -44,9 +44,7 @@ func (w *Wire) join(p *peer, f *fetch, deadline time.Time) (*request, error) {
 	r.fetches[slot] = f
 	r.waiting++
 	r.lastResort = r.lastResort || f.want.Last
-	if deadline.After(r.deadline) {
-		r.deadline = deadline
-	}
+	r.deadline = teleplay.Later(r.deadline, deadline)
 	r.raise(f.want.Urgency)
 	return r, nil
 }

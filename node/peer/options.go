@@ -1,6 +1,7 @@
 package peer
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"log/slog"
@@ -110,18 +111,14 @@ func New(o Options) *Wire {
 	if o.Streams == nil {
 		o.Streams = func(string) StreamHandler { return nil }
 	}
-	if o.Grace == 0 {
-		o.Grace = 30 * time.Second
-	}
+	o.Grace = cmp.Or(o.Grace, 30*time.Second)
 	if o.Dial == nil {
 		var d net.Dialer
 		o.Dial = func(ctx context.Context, address string) (net.Conn, error) {
 			return d.DialContext(ctx, "tcp", address)
 		}
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	w := &Wire{o: o, peers: map[string]*peer{}, pending: map[extentKey]*request{}}
 	w.bodies.New = func() any { return new(responseBody) }
 	w.buffers.New = func() any { return new(receiveBuffer) }

@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -137,10 +139,7 @@ func (l *listener) track(raw net.Conn) *deadlineConn {
 // closeConns closes all open connections from other nodes.
 func (l *listener) closeConns() {
 	l.mu.Lock()
-	var open []*deadlineConn
-	for c := range l.open {
-		open = append(open, c)
-	}
+	open := slices.Collect(maps.Keys(l.open))
 	l.mu.Unlock()
 	for _, c := range open {
 		_ = c.Close()

@@ -1,6 +1,7 @@
 package limits
 
 import (
+	"maps"
 	"sync"
 	"time"
 
@@ -80,11 +81,7 @@ func evict[K comparable, V any](m map[K]V, expired func(V) bool) {
 	if len(m) < MaxKeys {
 		return
 	}
-	for k, v := range m {
-		if expired(v) {
-			delete(m, k)
-		}
-	}
+	maps.DeleteFunc(m, func(_ K, v V) bool { return expired(v) })
 	for k := range m {
 		if len(m) <= MaxKeys*9/10 {
 			return

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
@@ -45,8 +46,8 @@ func (r reader) boxSetEntries(ctx context.Context, kind teleplay.WorkKind, q ite
 	if err != nil || (q.Watched == nil && !q.SortsBy(items.ByPlayed, items.WatchedFirst, items.UnwatchedFirst)) {
 		return all, err
 	}
-	described, err := r.describeBriefly(ctx, mapped(all, itemOf))
-	return mapped(described, func(it item) *items.Entry {
+	described, err := r.describeBriefly(ctx, slicesx.Map(all, itemOf))
+	return slicesx.Map(described, func(it item) *items.Entry {
 		e := it.entry.listed()
 		e.Place = seen[e.ID].Entry.Place
 		return e

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -154,11 +155,7 @@ func (q *request) decodeBody(fields any) error {
 }
 
 func (r reader) viewIDs(numbers []int32) []string {
-	ids := []string{}
-	for _, n := range numbers {
-		ids = append(ids, r.id(access.Item{Kind: kindCollection, Object: n}))
-	}
-	return ids
+	return slicesx.Map(numbers, func(n int32) string { return r.id(access.Item{Kind: kindCollection, Object: n}) })
 }
 
 // viewNumbers leaves out the ids that name no view.

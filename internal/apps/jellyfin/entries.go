@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -43,14 +44,6 @@ func (e entry) listed() *items.Entry {
 	return out
 }
 
-func mapped[T, U any](list []T, f func(T) U) []U {
-	out := make([]U, len(list))
-	for i, v := range list {
-		out[i] = f(v)
-	}
-	return out
-}
-
 // workEntry returns the entry of a series or an album.
 func workEntry(w works.Outline) entry {
 	e := entry{item: workItem(w.ID), kind: workTypes[w.Kind].work, name: items.WorkName(w.Title), work: &w.Work}.withMarksOf(w.Steps)
@@ -71,18 +64,14 @@ func (e entry) withMarksOf(steps []works.Step) entry {
 	e.watched, e.favorite = len(steps) > 0, len(steps) > 0 && steps[0].Favorite
 	for _, s := range steps {
 		e.watched = e.watched && s.Watched
-		if s.Played.After(e.played) {
-			e.played = s.Played
-		}
-		if s.Added.After(e.added) {
-			e.added = s.Added
-		}
+		e.played = teleplay.Later(e.played, s.Played)
+		e.added = teleplay.Later(e.added, s.Added)
 	}
 	return e
 }
 
 func stepEntries(w *works.Work, steps []works.Step) []entry {
-	return mapped(steps, func(s works.Step) entry {
+	return slicesx.Map(steps, func(s works.Step) entry {
 		e := entry{
 			item:     fileItem(s.Files[0]),
 			kind:     workTypes[w.Kind].step,

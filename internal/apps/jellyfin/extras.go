@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -46,7 +47,7 @@ func (d *describer) addExtraType(out *item, f teleplay.File) {
 // describeExtras describes the extras of one kind. Beside their work, their labels are enough as names.
 func (r reader) describeExtras(ctx context.Context, owner item, kind works.ExtraKind) ([]item, error) {
 	extras := extrasOfKind(owner.extras, kind)
-	all, err := r.describe(ctx, true, mapped(extras, func(e items.Extra) access.Item { return fileItem(e.File) })...)
+	all, err := r.describe(ctx, true, slicesx.Map(extras, func(e items.Extra) access.Item { return fileItem(e.File) })...)
 	for i, it := range all {
 		at := slices.IndexFunc(extras, func(e items.Extra) bool { return e.File == it.entry.item.Object })
 		all[i].Name = cmp.Or(extras[at].Label, it.Name)

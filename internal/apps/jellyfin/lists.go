@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -30,7 +31,7 @@ func (q *request) send(ctx context.Context, found items.Page, err error) (any, e
 		return nil, err
 	}
 	r, sources, start := q.reader, q.wantsSources(), q.count("startindex", 0)
-	unsent, separator := mapped(found.Entries, itemOf), ""
+	unsent, separator := slicesx.Map(found.Entries, itemOf), ""
 	if len(unsent) <= itemsAtOnce || q.invalid != nil {
 		described, err := r.describe(ctx, sources, unsent[:min(len(unsent), itemsAtOnce)]...)
 		return page{found.Total, start, described}, err
@@ -73,7 +74,7 @@ func (q *request) page(ctx context.Context, all []entry) (any, error) {
 }
 
 func entriesOf(described []item) []entry {
-	return mapped(described, func(it item) entry { return it.entry })
+	return slicesx.Map(described, func(it item) entry { return it.entry })
 }
 
 func (q *request) wantsSources() bool {
@@ -121,7 +122,7 @@ func listCollections(ctx context.Context, q *request) (any, error) {
 func virtualFolders(ctx context.Context, q *request) (any, error) {
 	all, err := q.reader.collectionEntries(ctx)
 	all = slices.DeleteFunc(all, func(e entry) bool { return e.item == playlistsView }) // the model has no such type
-	return mapped(all, func(e entry) object {
+	return slicesx.Map(all, func(e entry) object {
 		return object{
 			"Name":           e.name,
 			"ItemId":         q.reader.id(e.item),
@@ -229,7 +230,7 @@ func listLatest(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.reader.describe(ctx, q.wantsSources(), mapped(found.Entries, itemOf)...)
+	return q.reader.describe(ctx, q.wantsSources(), slicesx.Map(found.Entries, itemOf)...)
 }
 
 // maxContinued is how many files the lists of started files and of next episodes have.
@@ -241,7 +242,7 @@ func (r reader) started(ctx context.Context) (all []item, err error) {
 	if err != nil {
 		return nil, err
 	}
-	described, err := r.describe(ctx, false, mapped(files, func(f teleplay.File) access.Item { return fileItem(f.ID) })...)
+	described, err := r.describe(ctx, false, slicesx.Map(files, func(f teleplay.File) access.Item { return fileItem(f.ID) })...)
 	for _, it := range described {
 		isVersion := func(other item) bool { return slices.Contains(other.entry.files, it.entry.item.Object) }
 		if it.UserData.PlaybackPositionTicks > 0 && !slices.ContainsFunc(all, isVersion) {
@@ -268,7 +269,7 @@ func listResume(ctx context.Context, q *request) (any, error) {
 	if q.wantsSources() {
 		return q.send(ctx, found, err)
 	}
-	return page{found.Total, query.Offset, mapped(found.Entries, func(e *items.Entry) item {
+	return page{found.Total, query.Offset, slicesx.Map(found.Entries, func(e *items.Entry) item {
 		return started[slices.IndexFunc(started, func(it item) bool { return it.entry.item == itemOf(e) })]
 	})}, err
 }
@@ -365,7 +366,7 @@ func listParts(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.page(ctx, mapped(it.laterParts, func(file int32) entry { return entry{item: fileItem(file), kind: typeMovie} }))
+	return q.page(ctx, slicesx.Map(it.laterParts, func(file int32) entry { return entry{item: fileItem(file), kind: typeMovie} }))
 }
 
 // describeItem returns the item whose id is in the path.

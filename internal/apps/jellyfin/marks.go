@@ -157,9 +157,7 @@ func (q *request) saveOfflinePosition(ctx context.Context, file int32, update te
 		if err != nil || p.Updated.Sub(update.At) > time.Minute {
 			return err
 		}
-		if p.Updated.After(update.At) {
-			update.At = p.Updated
-		}
+		update.At = teleplay.Later(update.At, p.Updated)
 	}
 	if !q.flag("played", true) { // a position alone would keep the mark
 		if err := q.Editor.ForgetProgress(ctx, file); err != nil {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -48,7 +49,7 @@ func (r reader) peopleAmong(ctx context.Context, among ...access.Item) (map[item
 
 // credits lists the actors first, as apps expect for their row of the cast.
 func (d *describer) credits(people []works.Person) []credit {
-	all := mapped(people, func(p works.Person) credit {
+	all := slicesx.Map(people, func(p works.Person) credit {
 		return credit{namedID{p.Name, d.id(personItem(p.Name))}, personTypes[p.Job], p.Role}
 	})
 	slices.SortStableFunc(all, func(a, b credit) int { return cmp.Compare(a.Type, b.Type) })

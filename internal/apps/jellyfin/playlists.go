@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -38,7 +39,7 @@ func (r reader) playlistEntries(ctx context.Context) ([]*items.Entry, error) {
 		return nil, err
 	}
 	all, err := r.view.Lists().Flat(ctx, ids...)
-	return mapped(all, func(l lists.Flat) *items.Entry {
+	return slicesx.Map(all, func(l lists.Flat) *items.Entry {
 		e := playlistEntry(l).listed()
 		e.Place = works.Key(l.Name)
 		if l.HasVideo {
@@ -114,7 +115,7 @@ func withPlaylist(h func(context.Context, *request, lists.Flat) (any, error)) ha
 
 // getPlaylist says that a playlist is private: each belongs to one profile.
 func getPlaylist(_ context.Context, q *request, l lists.Flat) (any, error) {
-	ids := mapped(l.Files, func(file int32) string { return q.reader.id(fileItem(file)) })
+	ids := slicesx.Map(l.Files, func(file int32) string { return q.reader.id(fileItem(file)) })
 	return object{"OpenAccess": false, "Shares": []any{}, "ItemIds": ids}, nil
 }
 
@@ -127,7 +128,7 @@ func getPlaylistRights(ctx context.Context, q *request, l lists.Flat) (any, erro
 func listPlaylistItems(ctx context.Context, q *request, l lists.Flat) (any, error) {
 	wanted := q.unfiltered()
 	rest := l.Files[min(wanted.Offset, len(l.Files)):]
-	entries := mapped(rest[:min(wanted.Limit, len(rest))], func(file int32) *items.Entry { return &items.Entry{ID: file} })
+	entries := slicesx.Map(rest[:min(wanted.Limit, len(rest))], func(file int32) *items.Entry { return &items.Entry{ID: file} })
 	q.reader.inPlaylist = true
 	return q.send(ctx, items.Page{Entries: entries, Total: len(l.Files)}, nil)
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/items"
 	"github.com/teleplay/teleplay/internal/works/lists"
@@ -40,7 +41,7 @@ func (q *request) namedFiles(name string) ([]int32, error) {
 	if slices.ContainsFunc(all, func(it access.Item) bool { return it.Kind != access.ItemFile }) {
 		return nil, badRequest("The parameter %s may name only videos and songs.", name)
 	}
-	return mapped(all, func(it access.Item) int32 { return it.Object }), err
+	return slicesx.Map(all, func(it access.Item) int32 { return it.Object }), err
 }
 
 // newEntries returns the entries for the items in the parameter Ids.
@@ -82,7 +83,7 @@ func (r reader) entriesFor(ctx context.Context, it item) ([]lists.Ref, error) {
 	s.types = items.Film | items.Series | items.Album | items.Episode | items.Song | items.Video
 	q.Types = s.types
 	found, err := r.find(ctx, s, q)
-	return mapped(found.Entries, refOf), err
+	return slicesx.Map(found.Entries, refOf), err
 }
 
 func refOf(e *items.Entry) lists.Ref {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
@@ -120,7 +121,7 @@ func (r reader) findAmong(ctx context.Context, all []entry, q items.Query) (item
 	if !q.NeedsWorks() && q.Features == nil {
 		return pageOf(all, q), nil
 	}
-	return r.view.Items(ctx, items.Source{Only: mapped(all, entry.listed)}, q)
+	return r.view.Items(ctx, items.Source{Only: slicesx.Map(all, entry.listed)}, q)
 }
 
 // pageOf is findAmong for a query that depends only on the entries themselves.
@@ -158,7 +159,7 @@ func (q *request) filter(ctx context.Context) (items.Query, error) {
 		return out, err
 	}
 	if excluded := q.reader.parseAll(q.words("excludeitemids")); excluded != nil {
-		out.Files = mapped(excluded, func(it access.Item) int32 { return it.Object })
+		out.Files = slicesx.Map(excluded, func(it access.Item) int32 { return it.Object })
 		out.Conditions = append(out.Conditions, func(e *items.Entry) bool { return !slices.Contains(excluded, itemOf(e)) })
 	}
 	for name, matches := range map[string]func(key, letters string) bool{

@@ -3,6 +3,7 @@ package jellyfin
 import (
 	"context"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 
@@ -53,8 +54,8 @@ func listSearchHints(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	described, err := q.reader.describe(ctx, false, mapped(found.Entries, itemOf)...)
-	return object{"TotalRecordCount": found.Total, "SearchHints": mapped(described, func(it item) searchHint {
+	described, err := q.reader.describe(ctx, false, slicesx.Map(found.Entries, itemOf)...)
+	return object{"TotalRecordCount": found.Total, "SearchHints": slicesx.Map(described, func(it item) searchHint {
 		return searchHint{
 			ID: it.ID, ItemID: it.ID, Name: it.Name, MatchedTerm: s.search, MediaType: it.MediaType, Type: it.Type, IsFolder: it.IsFolder,
 			IndexNumber: it.IndexNumber, ParentIndexNumber: it.ParentIndexNumber, ProductionYear: it.ProductionYear, RunTimeTicks: it.RunTimeTicks,

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
@@ -22,7 +23,7 @@ func (r reader) similarTo(ctx context.Context, work int32, most int) ([]works.Wo
 }
 
 func (q *request) describeWorks(ctx context.Context, all []works.Work) ([]item, error) {
-	return q.reader.describe(ctx, q.wantsSources(), mapped(all, func(w works.Work) access.Item { return workItem(w.ID) })...)
+	return q.reader.describe(ctx, q.wantsSources(), slicesx.Map(all, func(w works.Work) access.Item { return workItem(w.ID) })...)
 }
 
 // listSimilar has results for a film, a series or an album. A song gets the others in its mix, from which Music Assistant makes a radio.

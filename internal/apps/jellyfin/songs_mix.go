@@ -6,6 +6,7 @@ import (
 	"net/url"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
@@ -36,5 +37,5 @@ func (r reader) songsOf(ctx context.Context, it access.Item) ([]int32, error) {
 	}
 	random := items.Query{Types: items.Song, Orders: []items.Order{{Key: items.AtRandom}}, Limit: items.MaxMix}
 	found, err := r.find(ctx, selection{parent: &it, recursive: true, namesTypes: true, types: items.Song}, random)
-	return mapped(found.Entries, func(e *items.Entry) int32 { return e.ID }), err
+	return slicesx.Map(found.Entries, func(e *items.Entry) int32 { return e.ID }), err
 }

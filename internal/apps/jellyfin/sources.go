@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/title"
 )
@@ -38,7 +39,7 @@ func (r reader) source(ctx context.Context, f teleplay.File, known facts.Facts) 
 // addSources describes files for an app that plays everything, without reading from Telegram. Roku asks for the
 // default sound of this description, so it must be the one that the viewer prefers.
 func (r reader) addSources(ctx context.Context, out *item, versions []teleplay.File) error {
-	r.library = r.library.WithTracksOf(ctx, r.viewer, mapped(versions, func(f teleplay.File) int32 { return f.ID }))
+	r.library = r.library.WithTracksOf(ctx, r.viewer, slicesx.Map(versions, func(f teleplay.File) int32 { return f.ID }))
 	for i, f := range versions {
 		s, err := r.source(ctx, f, r.library.StoredFacts(ctx, r.viewer, f))
 		var languages playback.Languages
@@ -63,7 +64,7 @@ func (r reader) addSources(ctx context.Context, out *item, versions []teleplay.F
 
 func (it *item) setFirstSource(s mediaSource, chapters []facts.Chapter) {
 	it.MediaStreams, it.Container = s.MediaStreams, s.Container
-	it.Chapters = mapped(chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
+	it.Chapters = slicesx.Map(chapters, func(c facts.Chapter) chapter { return chapter{c.Title, ticks(c.Start), date(time.Unix(0, 0))} })
 }
 
 // describe returns the source for a device that plays a version, or with nil the file itself. A device without a profile plays everything.

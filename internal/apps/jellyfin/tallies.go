@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works/items"
 )
 
@@ -45,7 +46,7 @@ func listGenreFilters(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	genres := mapped(t.Genres(), func(name string) namedID { return namedID{name, q.reader.id(namedItem(kindGenre, name))} })
+	genres := slicesx.Map(t.Genres(), func(name string) namedID { return namedID{name, q.reader.id(namedItem(kindGenre, name))} })
 	return object{"Genres": genres, "Tags": []any{}}, nil
 }
 
@@ -58,7 +59,7 @@ func listYears(ctx context.Context, q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	years, query := mapped(t.Years(), yearEntry), q.unfiltered()
+	years, query := slicesx.Map(t.Years(), yearEntry), q.unfiltered()
 	slices.Reverse(years)
 	query.Orders = q.orders()
 	return q.send(ctx, pageOf(years, query), nil)

@@ -4,7 +4,9 @@ import (
 	"context"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
+	"github.com/teleplay/teleplay/internal/works"
 )
 
 // pageSize is that of Stremio. Some of its apps take a shorter page for the last one.
@@ -36,9 +38,6 @@ func sendCatalog(ctx context.Context, q request) error {
 	if err != nil {
 		return err
 	}
-	metas := []meta{}
-	for _, w := range all {
-		metas = append(metas, q.describe(t, idOf(w), w.View))
-	}
+	metas := slicesx.Map(all, func(w works.Outline) meta { return q.describe(t, idOf(w), w.View) })
 	return q.respond(map[string][]meta{"metas": metas})
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/works"
@@ -126,10 +127,7 @@ func factsOf(l *texts.Language, o library.Offer) string {
 	if o.File.Work.Part > 0 {
 		part = l.T("Part {number}", texts.Values{"number": o.File.Work.Part})
 	}
-	var spoken []string
-	for _, code := range o.Languages {
-		spoken = append(spoken, cmp.Or(playback.NativeName(code), code))
-	}
+	spoken := slicesx.Map(o.Languages, func(code string) string { return cmp.Or(playback.NativeName(code), code) })
 	return joined(" · ", where, part, o.Name, joined(", ", spoken...), l.Text(texts.Size(o.File.Size)))
 }
 

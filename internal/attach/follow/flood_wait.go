@@ -85,19 +85,11 @@ func call[T any](ctx context.Context, w *waitingTelegram, m method, request func
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	result, err = request(ctx)
-	if end := time.Now().Add(retryAfter(err)); teleplay.IsFloodWait(err) && w.setEnd(m, end) {
+	if end := time.Now().Add(teleplay.RetryAfter(err)); teleplay.IsFloodWait(err) && w.setEnd(m, end) {
 		wait := attach.FloodWait{End: end.Add(time.Millisecond), ForPosts: m == forPosts} // the catalog rounds times down
 		err = errors.Join(err, w.waits.SetFloodWait(context.WithoutCancel(ctx), wait))
 	}
 	return result, err
-}
-
-// retryAfter returns the wait that an error demands; 0 = none.
-func retryAfter(err error) time.Duration {
-	if e, ok := errors.AsType[*teleplay.Error](err); ok {
-		return e.Retry
-	}
-	return 0
 }
 
 func (w *waitingTelegram) Describe(ctx context.Context, channel int64) (attach.Description, error) {

@@ -118,7 +118,7 @@ func Count(ctx context.Context, tg attach.Telegram, channel int64, progress func
 		} else if tries == countTries || !errors.Is(err, teleplay.ErrUnavailable) {
 			return files, err
 		}
-		if err := sleep.For(ctx, max(scanPause, retryAfter(err), time.Until(tg.NextTurn().At))); err != nil {
+		if err := sleep.For(ctx, max(scanPause, teleplay.RetryAfter(err), time.Until(tg.NextTurn().At))); err != nil {
 			return files, err
 		}
 	}

@@ -182,7 +182,7 @@ func (s *schedule) take(ctx context.Context, next step) {
 		*next.failures = failures{}
 		return
 	}
-	wait := next.failures.add(retryAfter(err))
+	wait := next.failures.add(teleplay.RetryAfter(err))
 	if !errors.Is(err, teleplay.ErrNotFound) { // otherwise the channel was detached meanwhile
 		s.o.Log.Info("reading an attached channel failed, retrying", "channel", c.TelegramID, "retry_in", wait, "err", err)
 	}

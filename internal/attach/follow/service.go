@@ -22,6 +22,7 @@ import (
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/posts"
 	"github.com/teleplay/teleplay/internal/recent"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -134,12 +135,7 @@ func (s *Service) onEvent(e attach.Event) {
 	}
 }
 
-func (s *Service) wakeSchedule() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
-}
+func (s *Service) wakeSchedule() { sleep.Wake(s.wake) }
 
 var (
 	errNotAdmin = teleplay.Fail(teleplay.ErrDenied, "not_channel_admin",

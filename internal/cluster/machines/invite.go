@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/cluster/invitation"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -126,10 +127,7 @@ func (s *Service) movesIntoVPN(ctx context.Context, followers []Machine) (change
 }
 
 func askForChanges(changes []AddressChange) error {
-	var list []string
-	for _, c := range changes {
-		list = append(list, fmt.Sprintf("%s (%v)", c.Name, c.To))
-	}
+	list := slicesx.Map(changes, func(c AddressChange) string { return fmt.Sprintf("%s (%v)", c.Name, c.To) })
 	return teleplay.Fail(teleplay.ErrConflict, "addresses_change", fmt.Sprintf("These nodes must restart with new addresses for the other nodes: %s. "+
 		"Browsers and televisions keep the addresses that they use.", strings.Join(list, ", ")))
 }

@@ -2,7 +2,6 @@ package machines
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -31,10 +30,7 @@ func (s *Service) unconfirmed(ctx context.Context, keys []posts.Key) (held []pos
 				break
 			}
 			failures++
-			pause := shortestPause
-			if e, ok := errors.AsType[*teleplay.Error](err); ok {
-				pause = max(pause, e.Retry)
-			}
+			pause := max(shortestPause, teleplay.RetryAfter(err))
 			if pause > longestPause || sleep.For(ctx, pause) != nil {
 				failures = maxTries * maxTries
 			}

@@ -92,21 +92,13 @@ func (c *Checker) Run(ctx context.Context) {
 		if err := c.check(ctx, slices.Concat(batch, recheck[:n])); err == nil {
 			batch, recheck = nil, recheck[n:]
 		} else if ctx.Err() == nil {
-			pause = pauseAfter(err, minRecheck)
+			pause = max(minRecheck, teleplay.RetryAfter(err))
 			c.log.Info("checking the posts of missing files failed, retrying", "retry_in", pause, "err", err)
 		}
 		if sleep.For(ctx, pause) != nil {
 			return
 		}
 	}
-}
-
-// pauseAfter returns the wait that an error demands, but at least the time least.
-func pauseAfter(err error, least time.Duration) time.Duration {
-	if e, ok := errors.AsType[*teleplay.Error](err); ok {
-		return max(least, e.Retry)
-	}
-	return least
 }
 
 func (c *Checker) missingPosts(ctx context.Context) []int32 {
@@ -119,9 +111,7 @@ func (c *Checker) missingPosts(ctx context.Context) []int32 {
 
 func numbersOf(files []teleplay.File) (ids []int32) {
 	for _, f := range files {
-		for _, s := range f.Posts() {
-			ids = append(ids, s.Message)
-		}
+		ids = append(ids, teleplay.PostNumbers(f.Posts())...)
 	}
 	return ids
 }

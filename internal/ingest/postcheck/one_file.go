@@ -12,10 +12,7 @@ import (
 func (c *Checker) CheckFile(ctx context.Context, f teleplay.File) (whole bool, err error) {
 	whole = true
 	for segments := range slices.Chunk(f.Posts(), postsPerRequest) {
-		var ids []int32
-		for _, s := range segments {
-			ids = append(ids, s.Message)
-		}
+		ids := teleplay.PostNumbers(segments)
 		_, posts, err := c.read(ctx, ids)
 		if err == nil && !hasAll(posts, segments) {
 			_, posts, err = c.read(ctx, ids)

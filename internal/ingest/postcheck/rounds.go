@@ -56,7 +56,7 @@ func (r *Rounds) Run(ctx context.Context) {
 	for pause := idlePause; sleep.For(ctx, pause) == nil; {
 		pause = idlePause
 		if err := r.work(ctx); err != nil && ctx.Err() == nil {
-			pause = pauseAfter(err, idlePause)
+			pause = max(idlePause, teleplay.RetryAfter(err))
 			r.checker.log.Info("comparing the library with the storage channel failed, retrying", "retry_in", pause, "err", err)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -91,10 +92,7 @@ func (s *Surveys) read(ctx context.Context, channel int64) (attach.Loss, error) 
 	if err != nil || len(sample) < minNotices {
 		return attach.Loss{}, err
 	}
-	var ids []int32
-	for _, a := range sample {
-		ids = append(ids, a.Message)
-	}
+	ids := slicesx.Map(sample, func(a posts.Address) int32 { return a.Message })
 	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
 	defer cancel()
 	found, pts, err := s.Posts(ctx, channel, ids)

@@ -5,15 +5,11 @@ import (
 	"math"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // Sweep has all posts compared with their files now, because most have changed or some will expire. It does not block.
-func (r *Rounds) Sweep() {
-	select {
-	case r.hurry <- struct{}{}:
-	default:
-	}
-}
+func (r *Rounds) Sweep() { sleep.Wake(r.hurry) }
 
 func (r *Rounds) runSweeps(ctx context.Context) {
 	for {
@@ -36,7 +32,7 @@ func (r *Rounds) sweep(ctx context.Context) {
 		}
 		switch {
 		case err != nil:
-			pause = pauseAfter(err, minRecheck)
+			pause = max(minRecheck, teleplay.RetryAfter(err))
 			r.checker.log.Debug("comparing all posts failed, retrying", "retry_in", pause, "err", err)
 		case len(ids) < postsPerRequest:
 			return

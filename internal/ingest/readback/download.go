@@ -84,10 +84,7 @@ func (r *Reader) fetch(ctx context.Context, c teleplay.FileChunk) ([]byte, error
 		if !errors.Is(err, teleplay.ErrUnavailable) && !errors.Is(err, context.DeadlineExceeded) {
 			return bytes, err
 		}
-		pause := shortestPause
-		if e, ok := errors.AsType[*teleplay.Error](err); ok {
-			pause = max(pause, e.Retry)
-		}
+		pause := max(shortestPause, teleplay.RetryAfter(err))
 		if err := sleep.For(ctx, pause); err != nil {
 			return nil, err
 		}

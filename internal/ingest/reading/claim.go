@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/ingest/words"
 	"github.com/teleplay/teleplay/internal/letters"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // claim is what a text says about a video. Zero values mean that it says nothing.
@@ -99,11 +100,6 @@ func hasWord(text string) bool { return strings.ContainsFunc(text, isLetterOrDig
 func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 // count returns how many words of a text are in a set.
-func count(text string, set map[string]bool) (n int) {
-	for _, word := range words.Of(text) {
-		if set[word] {
-			n++
-		}
-	}
-	return n
+func count(text string, set map[string]bool) int {
+	return slicesx.Count(words.Of(text), func(word string) bool { return set[word] })
 }

@@ -13,6 +13,7 @@
 package receiver
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"log/slog"
@@ -90,9 +91,7 @@ func New(o Options) *Receiver {
 	if o.Added == nil {
 		o.Added = func(teleplay.File) {}
 	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	r := &Receiver{o: o, buffers: newBuffers(), decoding: make(chan struct{}, 1), sessions: map[sessionKey]*session{}}
 	r.copies.dir, r.copies.byUpload = o.TempDir, map[sessionKey]*photoCopy{}
 	r.life, r.stop = context.WithCancel(context.Background())

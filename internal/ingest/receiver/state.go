@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -134,13 +135,8 @@ func (u *state) next() int {
 	return slices.IndexFunc(u.Segments, func(s teleplay.UploadSegment) bool { return s.Document.ID != 0 && s.Message == 0 })
 }
 
-func (u *state) postsLeft() (n int) {
-	for _, s := range u.Segments {
-		if s.Message == 0 && u.File == 0 {
-			n++
-		}
-	}
-	return n
+func (u *state) postsLeft() int {
+	return slicesx.Count(u.Segments, func(s teleplay.UploadSegment) bool { return s.Message == 0 && u.File == 0 })
 }
 
 // hasWork reports whether a segment can be joined or posted, or the file can be added.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -22,7 +23,7 @@ func (f File) MayBeMovedFrom(c Candidate) bool {
 func (f File) EarlierSources(candidates []Candidate) (earlier []Earlier) {
 	candidates = slices.DeleteFunc(slices.Clone(candidates), func(c Candidate) bool { return c.Source == f.Source || !f.MayBeMovedFrom(c) })
 	slices.SortStableFunc(candidates, func(a, b Candidate) int {
-		return cmp.Or(trueFirst(f.hasDateOf(a), f.hasDateOf(b)), cmp.Compare(likeness(f.Source, b.Source), likeness(f.Source, a.Source)))
+		return cmp.Or(slicesx.TrueFirst(f.hasDateOf(a), f.hasDateOf(b)), cmp.Compare(likeness(f.Source, b.Source), likeness(f.Source, a.Source)))
 	})
 	for _, c := range candidates[:min(len(candidates), maxEarlier)] {
 		e := Earlier{Source: c.Source, Path: c.Path}

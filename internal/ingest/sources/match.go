@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/ingest/fingerprint"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 )
@@ -181,21 +182,11 @@ func Match(queries []Query) []Decision {
 func (q Query) ownFirst() []Candidate {
 	return slices.SortedStableFunc(slices.Values(q.Candidates), func(a, b Candidate) int {
 		return cmp.Or(
-			trueFirst(a.Login == q.Login, b.Login == q.Login),
-			trueFirst(q.hasDateOf(a), q.hasDateOf(b)),
-			trueFirst(a.Path == q.Path, b.Path == q.Path),
+			slicesx.TrueFirst(a.Login == q.Login, b.Login == q.Login),
+			slicesx.TrueFirst(q.hasDateOf(a), q.hasDateOf(b)),
+			slicesx.TrueFirst(a.Path == q.Path, b.Path == q.Path),
 		)
 	})
-}
-
-func trueFirst(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return -1
-	}
-	return 1
 }
 
 func (q Query) decision(state State, c Candidate) Decision {

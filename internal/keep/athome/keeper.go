@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/move"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/wording"
@@ -66,9 +67,7 @@ type Keeper struct {
 
 // New returns a Keeper.
 func New(o Options) *Keeper {
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	if o.Sites == nil {
 		o.Sites = func() []string { return []string{o.Site} }
 	}
@@ -107,11 +106,7 @@ func (k *Keeper) status(ctx context.Context, p Person, keep Keep) Status {
 		keep.Files = slices.Concat(keep.Files, atHome)
 	}
 	s := Status{Keep: keep, Progress: k.o.Planner.Progress(cmp.Or(keep.Target.Site, p.Site), keep.Files), Elsewhere: !keep.Target.IsFor(k.siteOf(p))}
-	for _, f := range keep.Files {
-		if where.Of(f).IsLastCopy() {
-			s.LastCopies++
-		}
-	}
+	s.LastCopies = slicesx.Count(keep.Files, func(f teleplay.File) bool { return where.Of(f).IsLastCopy() })
 	if s.LastCopies > 0 {
 		s.Problem = wording.Sentences(s.Problem, texts.New(
 			"Files that are gone from Telegram and have their last copy at home: {number}. Send them again before you stop keeping them.",

@@ -123,7 +123,7 @@ func (x *Index) follow(ctx context.Context, n *node, id string) {
 			n.setPresent(false)
 			n.Pending = n.Pending && time.Since(start) < maxPending
 			r.Wait, pause = false, failurePause
-			if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Retry > 0 {
+			if teleplay.RetryAfter(err) > 0 {
 				pause = startingPause
 			}
 		}

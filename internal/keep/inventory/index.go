@@ -97,9 +97,7 @@ type node struct {
 // New returns an Index that follows o.Disk and has the nodes in o.File. It calls other nodes only
 // while Run is running.
 func New(o Options) *Index {
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
-	}
+	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	if o.Unasked == nil {
 		o.Unasked = func() []string { return nil }
 	}

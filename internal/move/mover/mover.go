@@ -20,6 +20,7 @@ import (
 	"github.com/teleplay/teleplay/internal/move"
 	"github.com/teleplay/teleplay/internal/move/repost"
 	"github.com/teleplay/teleplay/internal/posts"
+	"github.com/teleplay/teleplay/internal/sleep"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 )
@@ -142,17 +143,11 @@ func (m *Mover) SendAgain(ctx context.Context, f teleplay.File) error {
 
 // SendAll is like SendAgain for last copies. A file on a node that is switched off waits for that node.
 func (m *Mover) SendAll(ctx context.Context, files []teleplay.File) error {
-	var ids []int32
-	for _, f := range files {
-		ids = append(ids, f.ID)
-	}
+	ids := teleplay.FileIDs(files)
 	if err := m.o.Catalog.Enqueue(ctx, ids...); err != nil {
 		return err
 	}
-	select {
-	case m.asked <- struct{}{}:
-	default:
-	}
+	sleep.Wake(m.asked)
 	return nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/teleplay/teleplay/internal/attach"
 	"github.com/teleplay/teleplay/internal/ingest"
 	"github.com/teleplay/teleplay/internal/move/repost"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -50,10 +51,7 @@ func (w *worker) readSources(ctx context.Context, files ...repost.File) (sources
 }
 
 func (w *worker) read(ctx context.Context, channel int64, segments []teleplay.Segment) (found map[int32]repost.Source, err error) {
-	var messages []int32
-	for _, s := range segments {
-		messages = append(messages, s.Address.Message)
-	}
+	messages := slicesx.Map(segments, func(s teleplay.Segment) int32 { return s.Address.Message })
 	err = w.patiently(ctx, func() (err error) {
 		found, err = w.o.Telegram.Read(ctx, channel, messages)
 		return err

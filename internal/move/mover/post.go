@@ -65,10 +65,7 @@ func (w *worker) try(ctx context.Context, f repost.File, found sources, mayUploa
 		return err
 	}
 	needed := p.neededFromHome()
-	var gone goneError
-	for _, s := range needed {
-		gone.posts = append(gone.posts, s.Message)
-	}
+	gone := goneError{posts: teleplay.PostNumbers(needed)}
 	if needed != nil && !w.isAtHome(f, needed) {
 		return gone
 	}

@@ -109,7 +109,7 @@ func (w *worker) uploadAs(ctx context.Context, u teleplay.ResumableUpload, p pla
 			d, err = w.o.Uploads.JoinParts(ctx, u)
 			return err
 		})
-		if e, ok := errors.AsType[*teleplay.Error](err); ok && e.Code == "refused" {
+		if teleplay.CodeOf(err) == "refused" {
 			return d, fmt.Errorf("%w: %v", errNotTaken, err)
 		}
 		missing, ok := errors.AsType[teleplay.PartMissingError](err)

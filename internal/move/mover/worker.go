@@ -65,9 +65,7 @@ func (m *Mover) Run(ctx context.Context) {
 
 // dueAt asks for a round at this time or earlier.
 func (w *worker) dueAt(t time.Time) {
-	if t.Before(w.next) {
-		w.next = t
-	}
+	w.next = teleplay.Earlier(w.next, t)
 }
 
 // isOutdated reports whether something has happened that a new round must see.

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/text/language"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/internal/texts/po"
 )
@@ -120,18 +121,12 @@ func Accepted(accept string) *texts.Language {
 func Tags() []string { return slices.Sorted(maps.Keys(byTag)) }
 
 // All returns the languages of Tags.
-func All() (all []*texts.Language) {
-	for _, tag := range Tags() {
-		all = append(all, byTag[tag]())
-	}
-	return all
+func All() []*texts.Language {
+	return slicesx.Map(Tags(), func(tag string) *texts.Language { return byTag[tag]() })
 }
 
 // OfSource is All with only the texts of one source file. It is fast, and keeps nothing in memory.
 func OfSource(path string) (all []*texts.Language) {
 	unused := unusedBy(path, Template)
-	for _, tag := range Tags() {
-		all = append(all, load(files, tag, unused))
-	}
-	return all
+	return slicesx.Map(Tags(), func(tag string) *texts.Language { return load(files, tag, unused) })
 }

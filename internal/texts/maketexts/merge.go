@@ -4,15 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/texts/po"
 )
 
 func byKey(entries []po.Entry) map[string]po.Entry {
-	all := map[string]po.Entry{}
-	for _, e := range entries {
-		all[e.Key()] = e
-	}
-	return all
+	return slicesx.ByKey(entries, po.Entry.Key)
 }
 
 // merge returns the entries of the template, with the header, the translations and the translators' comments of file.

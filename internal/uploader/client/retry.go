@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -64,9 +65,7 @@ func (r *Retry) Wait(ctx context.Context, err error) error {
 	r.pause = sleep.NextBackoff(r.pause, firstPause, longestPause)
 	wait := RetryAfter(err)
 	r.deadline = r.deadline.Add(max(0, wait-countedWait))
-	if wait == 0 {
-		wait = r.pause
-	}
+	wait = cmp.Or(wait, r.pause)
 	if r.OnWait != nil {
 		r.OnWait(err, time.Since(r.began)+wait)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/nfo"
@@ -21,10 +22,7 @@ func seasonOf(p works.Place) int {
 
 // episodes returns the texts of a series' files, and where their pictures may come from.
 func (p *pass) episodes(ctx context.Context, found Details) (texts []Text, wanted []wantedPicture) {
-	byNumber := map[[2]int]Episode{}
-	for _, e := range found.Episodes {
-		byNumber[[2]int{e.Season, e.Episode}] = e
-	}
+	byNumber := slicesx.ByKey(found.Episodes, func(e Episode) [2]int { return [2]int{e.Season, e.Episode} })
 	videos, companions := p.episodeFiles()
 	for _, f := range videos {
 		picture := wantedPicture{name: EpisodePicture(f.ID), side: stillSide}

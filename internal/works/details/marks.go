@@ -3,6 +3,7 @@ package details
 import (
 	"cmp"
 
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works/nfo"
 )
 
@@ -18,9 +19,7 @@ func (m Memo) Marks(file int32) (all nfo.Entry) {
 		case nfo.Movie, nfo.Episode:
 			all.Watched, all.Favorite = e.Watched && (all.Watched || all.Kind == ""), all.Favorite || e.Favorite
 			all.Kind, all.Position, all.Added = e.Kind, max(all.Position, e.Position), cmp.Or(all.Added, e.Added)
-			if e.LastPlayed.After(all.LastPlayed) {
-				all.LastPlayed = e.LastPlayed
-			}
+			all.LastPlayed = teleplay.Later(all.LastPlayed, e.LastPlayed)
 		}
 	}
 	return all

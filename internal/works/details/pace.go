@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // A scan brings thousands of posters at once. Each download reads a post first, and a flood wait for that call also stops
@@ -16,9 +17,7 @@ type pace struct{ next time.Time }
 
 // take reports whether a download may begin. If mayWait is true, it waits until then.
 func (p *pace) take(ctx context.Context, mayWait bool) bool {
-	if earliest := time.Now().Add(-(attachedBurst - 1) * attachedInterval); p.next.Before(earliest) {
-		p.next = earliest
-	}
+	p.next = teleplay.Later(p.next, time.Now().Add(-(attachedBurst-1)*attachedInterval))
 	if wait := time.Until(p.next); wait > 0 && (!mayWait || sleep.For(ctx, wait) != nil) {
 		return false
 	}

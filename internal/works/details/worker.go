@@ -63,10 +63,7 @@ func (w *Worker) Step(ctx context.Context) (worked bool, wait time.Duration, err
 	}
 	retry := sleep.Backoff(t.Memo.Failures, firstRetry, longestRetry)
 	if p.failure != nil {
-		var asked time.Duration
-		if e, ok := errors.AsType[*teleplay.Error](p.failure); ok {
-			asked = min(e.Retry, longestRetry)
-		}
+		asked := min(teleplay.RetryAfter(p.failure), longestRetry)
 		w.pausedUntil = time.Now().Add(max(pause, pauseAfterFailure, asked))
 		r.Again = max(asked, retry)
 		r.Memo.Failures = t.Memo.Failures + 1

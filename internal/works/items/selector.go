@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works"
 )
 
@@ -204,7 +205,7 @@ func (s *Selector) compareBy(key Key, a, b *Entry) int {
 	case ByYear:
 		return cmp.Compare(a.work().Year, b.work().Year)
 	case ByMinAge:
-		return cmp.Or(trueFirst(!a.work().HasMinAge, !b.work().HasMinAge), cmp.Compare(a.work().MinAge, b.work().MinAge))
+		return cmp.Or(slicesx.TrueFirst(!a.work().HasMinAge, !b.work().HasMinAge), cmp.Compare(a.work().MinAge, b.work().MinAge))
 	case ByAudienceRating:
 		return cmp.Compare(a.work().AudienceRating, b.work().AudienceRating)
 	case ByDuration:
@@ -214,13 +215,13 @@ func (s *Selector) compareBy(key Key, a, b *Entry) int {
 	case ByNumber:
 		return cmp.Compare(a.Number, b.Number)
 	case UnwatchedFirst:
-		return trueFirst(!a.Watched, !b.Watched)
+		return slicesx.TrueFirst(!a.Watched, !b.Watched)
 	case WatchedFirst:
-		return trueFirst(a.Watched, b.Watched)
+		return slicesx.TrueFirst(a.Watched, b.Watched)
 	case GroupsFirst:
-		return trueFirst(Groups.Has(a.Type), Groups.Has(b.Type))
+		return slicesx.TrueFirst(Groups.Has(a.Type), Groups.Has(b.Type))
 	case FavoritesFirst:
-		return trueFirst(a.Favorite, b.Favorite)
+		return slicesx.TrueFirst(a.Favorite, b.Favorite)
 	case AtRandom:
 		return cmp.Compare(maphash.Comparable(s.seed, a), maphash.Comparable(s.seed, b))
 	}
@@ -248,14 +249,4 @@ func (e *Entry) work() *Work {
 		return &noWork
 	}
 	return e.Work
-}
-
-func trueFirst(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return -1
-	}
-	return 1
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
 	"github.com/teleplay/teleplay/internal/works/details"
@@ -130,12 +131,7 @@ func (e entry) hasTitle(key string) bool {
 
 // choose returns the one of these entries with an equal title that is certainly the work.
 func choose(equal []entry, year int, q details.Question) (_ entry, ok bool) {
-	var left []entry
-	for _, e := range equal {
-		if len(equal) == 1 || mayWinTie(e, q) {
-			left = append(left, e)
-		}
-	}
+	left := slicesx.Filter(equal, func(e entry) bool { return len(equal) == 1 || mayWinTie(e, q) })
 	if len(left) != 1 {
 		return entry{}, false
 	}

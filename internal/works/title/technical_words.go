@@ -1,6 +1,7 @@
 package title
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -56,12 +57,7 @@ func useOf(word string) wordUse {
 func DescribesFile(word string) bool { return useOf(word) != titleWord }
 
 func oneOf(word string, list []string) bool {
-	for _, w := range list {
-		if len(w) == len(word) && strings.EqualFold(w, word) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(list, func(w string) bool { return len(w) == len(word) && strings.EqualFold(w, word) })
 }
 
 var (

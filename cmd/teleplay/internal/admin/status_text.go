@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/cli"
 	"github.com/teleplay/teleplay/internal/health"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	api "github.com/teleplay/teleplay/node/api"
 )
@@ -238,12 +239,7 @@ func cacheText(t *api.Tier) string {
 }
 
 func botsText(bots []api.Bot) string {
-	ready := 0
-	for _, b := range bots {
-		if b.State == "ready" {
-			ready++
-		}
-	}
+	ready := slicesx.Count(bots, func(b api.Bot) bool { return b.State == "ready" })
 	return fmt.Sprintf("%d/%d", ready, len(bots))
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/teleplay/teleplay/cmd/teleplay/internal/httpcall"
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // Client acts as one user of the demo: it uses a node's API, and the user's chat with the bot
@@ -226,10 +227,7 @@ func (c *Client) addPlaylist(ctx context.Context, name string) error {
 	} else if err := c.API(ctx, http.MethodPost, "/api/lists", map[string]any{"name": name}, &list); err != nil {
 		return err
 	}
-	films := []int32{}
-	for _, film := range found.Works {
-		films = append(films, film.ID)
-	}
+	films := slicesx.Map(found.Works, func(film object) int32 { return film.ID })
 	return c.API(ctx, http.MethodPost, fmt.Sprintf("/api/lists/%d/items", list.ID), map[string]any{"work_ids": films}, nil)
 }
 

@@ -244,7 +244,7 @@ func (g *guide) inspectCopy(ctx context.Context, r *guidedRestore) (err error) {
 	address, _ := base64.StdEncoding.DecodeString(info.Settings["WEB_BASE_URL"]) // AddFromBackup has checked it
 	r.info, r.address, r.helpers = info, string(address), s.Vars["TELEGRAM_HELPER_BOT_TOKENS"]
 	err = db.Bind(ctx, s.BotToken.Bot(), int64(s.Channel), func() error { return nil }) // ReadChannel has checked the bot
-	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code == "foreign_bot" {
+	if teleplay.CodeOf(err) == "foreign_bot" {
 		return setup.Refusef(
 			"Another bot has replaced @%s in this library. Go back, and use the token of the library's last bot, or that of a new bot.",
 			g.bot.username)

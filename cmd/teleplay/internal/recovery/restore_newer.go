@@ -43,9 +43,7 @@ func (r *Restore) carryOver(ctx context.Context, db *catalog.DB, made, newest ti
 	if err != nil {
 		return fmt.Errorf("read the present library: %w", err)
 	}
-	if since.Before(made) {
-		since = made
-	}
+	since = teleplay.Later(since, made)
 	if r.newest != nil && !r.ownDatabase && newest.Truncate(time.Millisecond).After(since) {
 		err = carry(r.newest)
 	}

@@ -167,10 +167,7 @@ func readBody(w http.ResponseWriter, r *http.Request, into any) error {
 
 // writeError responds with an error in the form of the API's errors.
 func writeError(w http.ResponseWriter, err error) {
-	status, code := http.StatusUnprocessableEntity, "wrong_value"
-	if e := (*teleplay.Error)(nil); errors.As(err, &e) && e.Code != "" {
-		code = e.Code
-	}
+	status, code := http.StatusUnprocessableEntity, cmp.Or(teleplay.CodeOf(err), "wrong_value")
 	switch {
 	case errors.Is(err, teleplay.ErrDenied):
 		status = http.StatusForbidden

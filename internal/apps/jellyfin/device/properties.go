@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // The values of Limits.Type.
@@ -113,13 +114,8 @@ func pictureOf(f facts.Facts) track {
 }
 
 // countInside counts the tracks that are not in a file beside the film.
-func countInside(tracks []facts.Track) (n int) {
-	for _, t := range tracks {
-		if t.File == 0 {
-			n++
-		}
-	}
-	return n
+func countInside(tracks []facts.Track) int {
+	return slicesx.Count(tracks, func(t facts.Track) bool { return t.File == 0 })
 }
 
 func soundOf(kind Value, container string, t facts.Track, secondary bool) track {

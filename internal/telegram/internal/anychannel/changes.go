@@ -8,6 +8,7 @@ import (
 	"github.com/gotd/td/tg"
 
 	"github.com/teleplay/teleplay/internal/attach"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/telegram/internal/errpolicy"
 )
 
@@ -40,10 +41,7 @@ func (c Client) Changes(ctx context.Context, pts int32) (attach.Changes, error) 
 
 // changesOf reduces the events of a page to the last state of each post. A post that the bot has emptied counts as deleted.
 func changesOf(d *tg.UpdatesChannelDifference) attach.Changes {
-	latest := map[int]tg.MessageClass{}
-	for _, m := range d.NewMessages {
-		latest[m.GetID()] = m
-	}
+	latest := slicesx.ByKey(d.NewMessages, tg.MessageClass.GetID)
 	others := tg.UpdateClassArray(d.OtherUpdates)
 	for _, u := range others.AsUpdateNewChannelMessage() {
 		latest[u.Message.GetID()] = u.Message

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/gotd/td/tg"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"golang.org/x/time/rate"
 )
 
@@ -88,7 +89,7 @@ func (d *DataCentre) disconnected(address tg.DCOption, worked bool) {
 	d.mu.Lock()
 	d.open--
 	if worked {
-		d.closedAt = later(d.closedAt, time.Now().Add(disconnectDelay))
+		d.closedAt = teleplay.Later(d.closedAt, time.Now().Add(disconnectDelay))
 	}
 	d.mu.Unlock()
 	if !worked {
@@ -100,7 +101,7 @@ func (d *DataCentre) disconnected(address tg.DCOption, worked bool) {
 func (d *DataCentre) MayStayOpen(delay time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.closedAt = later(d.closedAt, time.Now().Add(delay))
+	d.closedAt = teleplay.Later(d.closedAt, time.Now().Add(delay))
 }
 
 const mediaRetryTime = 5 * time.Minute // after a failure, a data centre's addresses that are only for transferring files are not tried for this time
@@ -116,11 +117,4 @@ func (d *DataCentre) MediaFailed(now time.Time) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.mediaRetryAt = now.Add(mediaRetryTime)
-}
-
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }

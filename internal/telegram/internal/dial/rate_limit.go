@@ -7,6 +7,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/teleplay/teleplay/internal/sleep"
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (
@@ -56,7 +57,7 @@ func newTurns() *rate.Limiter { return rate.NewLimiter(rate.Every(connectInterva
 
 // pause allows no connection before end, and only one at end: a burst could be refused again. The caller holds d.mu.
 func (d *DataCentre) pause(end time.Time) {
-	d.pausedUntil, d.turns = later(d.pausedUntil, end), newTurns()
+	d.pausedUntil, d.turns = teleplay.Later(d.pausedUntil, end), newTurns()
 	d.turns.ReserveN(d.pausedUntil, connectBurst-1)
 }
 

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 const (
@@ -69,9 +71,7 @@ func (p *Pace) Wait(now time.Time) time.Duration {
 
 // Spend records that bytes were sent at a rate, which is the pace or a lower limit.
 func (p *Pace) Spend(bytes int, rate float64, now time.Time) {
-	if earliest := now.Add(-maxLag); p.next.Before(earliest) {
-		p.next = earliest
-	}
+	p.next = teleplay.Later(p.next, now.Add(-maxLag))
 	p.next = p.next.Add(time.Duration(float64(bytes) / rate * float64(time.Second)))
 }
 

@@ -2,7 +2,7 @@ package tgconv
 
 import (
 	"github.com/gotd/td/tg"
-
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -33,11 +33,7 @@ func FindChannel(chats []tg.ChatClass, channel int64) (found *tg.Channel, outsid
 
 // InputMessages names messages in a request.
 func InputMessages(ids []int32) []tg.InputMessageClass {
-	inputs := make([]tg.InputMessageClass, len(ids))
-	for i, id := range ids {
-		inputs[i] = &tg.InputMessageID{ID: int(id)}
-	}
-	return inputs
+	return slicesx.Map(ids, func(id int32) tg.InputMessageClass { return &tg.InputMessageID{ID: int(id)} })
 }
 
 // EmptiedCaption is the caption of a post whose file the bot has replaced by a tiny one, because it could not delete the post.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"net"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"github.com/valyala/fasthttp"
@@ -71,12 +72,7 @@ func (p Proxies) Visitor(q *fasthttp.RequestCtx) visitor.Request {
 func (p Proxies) Trusts(q *fasthttp.RequestCtx) bool { return p.contains(connectionAddress(q)) }
 
 func (p Proxies) contains(addr netip.Addr) bool {
-	for _, network := range p.Trusted {
-		if network.Contains(addr) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.Trusted, func(network netip.Prefix) bool { return network.Contains(addr) })
 }
 
 // connectionAddress returns the IP address at the other end of the connection, or the zero Addr if

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/valyala/fasthttp"
 
@@ -113,12 +114,7 @@ func parseSpec(spec []byte, size int64) (r teleplay.Range, exists, valid bool) {
 }
 
 func isDigits(b []byte) bool {
-	for _, c := range b {
-		if c < '0' || c > '9' {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(b, func(c byte) bool { return c < '0' || c > '9' })
 }
 
 // parseNumber returns the value of decimal digits, or 2^63 − 1 if the value is larger.

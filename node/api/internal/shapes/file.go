@@ -8,6 +8,7 @@ import (
 
 	"github.com/teleplay/teleplay/internal/keep/whereabouts"
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/node/api/internal/headers"
 )
@@ -160,7 +161,7 @@ func (m Maker) File(f teleplay.File) File {
 
 // Files never returns nil.
 func (m Maker) Files(files []teleplay.File) []File {
-	return List(files, m.File)
+	return slicesx.Map(files, m.File)
 }
 
 type song struct {

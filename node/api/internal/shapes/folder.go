@@ -1,6 +1,9 @@
 package shapes
 
-import "github.com/teleplay/teleplay/internal/teleplay"
+import (
+	"github.com/teleplay/teleplay/internal/slicesx"
+	"github.com/teleplay/teleplay/internal/teleplay"
+)
 
 // Folder is a folder without its contents.
 type Folder struct {
@@ -43,5 +46,5 @@ func (m Maker) Folder(f teleplay.Folder) Folder {
 
 // Folders never returns nil.
 func (m Maker) Folders(folders []teleplay.Folder) []Folder {
-	return List(folders, m.Folder)
+	return slicesx.Map(folders, m.Folder)
 }

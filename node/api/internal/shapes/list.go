@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/works/lists"
 )
 
@@ -47,7 +48,7 @@ func (m Maker) ListItem(e lists.Entry) ListItem {
 // Pictures returns the paths of the different posters or thumbnails of some entries.
 func (m Maker) Pictures(entries []lists.Entry) []string {
 	paths := []string{}
-	for _, item := range List(entries, m.ListItem) {
+	for _, item := range slicesx.Map(entries, m.ListItem) {
 		var path *string
 		switch {
 		case item.Work != nil:

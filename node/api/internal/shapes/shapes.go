@@ -46,12 +46,3 @@ func NullIfZero[N int | int32](n N) *N {
 	}
 	return &n
 }
-
-// List converts each item of a list. The result is never nil, so the JSON value is never null.
-func List[T, J any](items []T, convert func(T) J) []J {
-	out := make([]J, len(items))
-	for i, item := range items {
-		out[i] = convert(item)
-	}
-	return out
-}
