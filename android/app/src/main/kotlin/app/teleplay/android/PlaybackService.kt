@@ -48,6 +48,7 @@ class PlaybackService : MediaSessionService() {
             override fun handleSeek(index: Int, positionMs: Long, command: Int) = when (command) {
                 COMMAND_SEEK_TO_NEXT -> send(PlayerEvent.Skip(1))
                 COMMAND_SEEK_TO_PREVIOUS -> send(PlayerEvent.Skip(-1))
+                COMMAND_SEEK_BACK, COMMAND_SEEK_FORWARD -> send(PlayerEvent.SeekNear(positionMs.coerceAtLeast(0)))
                 else -> send(PlayerEvent.SeekTo(positionMs.coerceAtLeast(0)))
             }
 

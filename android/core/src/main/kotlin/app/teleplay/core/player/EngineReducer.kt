@@ -44,6 +44,8 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.CachedFound -> state.withPlayback(playback.copy(cached = event.parts, telegramRate = event.telegramRate)).step()
 
+    is PlayerEvent.KeyframesFound -> state.withPlayback(playback.copy(keyframes = event.keyframes)).step()
+
     is PlayerEvent.PreviewFound -> state.withPlayback(playback.copy(preview = event.jpeg)).step()
 
     is PlayerEvent.Advanced -> if (playback.phase == Phase.Preparing) state.step() else advanced(state, playback, event.nextId)
@@ -104,7 +106,7 @@ internal fun load(state: AppState, before: Playback): Step {
     val playback = before.copy(
         durationMs = plan?.durationMs?.takeIf { it > 0 } ?: before.durationMs,
         frameRate = plan?.video?.frameRate?.let(::usualFrameRate) ?: before.frameRate,
-    )
+    ).resumingAtKeyframe()
     if (state.hidesFilm) return release(state.withPlayback(playback))
     state.displayBackAt(playback)?.let { return state.withPlayback(playback.copy(loadAt = it)).step() }
     val speed = state.history.choiceFor(playback.file).speed

@@ -81,6 +81,8 @@ data class Playback(
     val resumedMs: Long? = null,
     /** The position that is reported while a seek or a resume has not arrived, or null. */
     val keptPlaceMs: Long? = null,
+    /** The stored place, if the film has resumed at a keyframe before it. No earlier position is reported until the user seeks. */
+    val watchedToMs: Long = 0,
     /** Whether the position is from before Android ended the process. It is not reported, because another device may have a newer one. */
     val restored: Boolean = false,
     /** Whether the engine has given up the film and its decoders, because the app was hidden. */
@@ -90,6 +92,8 @@ data class Playback(
     val zoom: Zoom = Zoom.Fit,
     /** The parts of the file that the server has at home, from 0 to 1. They are placed by bytes, so their times are estimates. */
     val cached: List<ClosedFloatingPointRange<Float>> = emptyList(),
+    /** It is null until the server has answered, also about [cached]. */
+    val keyframes: Keyframes? = null,
     /** The bytes a second that the server gets from Telegram; 0 = unknown. */
     val telegramRate: Long = 0,
     /** A small JPEG of the film near the target of the [seek]. */
@@ -106,7 +110,7 @@ data class Playback(
     val chapters: List<Chapter> get() = tracks.chapters.ifEmpty { serverChapters.orEmpty() }
 
     /** The position from which the file should continue later. */
-    val placeMs: Long get() = keptPlaceMs ?: positionMs
+    val placeMs: Long get() = keptPlaceMs ?: maxOf(positionMs, watchedToMs)
 
     /** The position that the timeline shows. */
     val shownMs: Long get() = seek?.targetMs ?: positionMs

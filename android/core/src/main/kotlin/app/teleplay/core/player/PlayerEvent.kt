@@ -26,6 +26,9 @@ sealed interface PlayerEvent : Event {
 
     data class SeekTo(val ms: Long) : PlayerEvent
 
+    /** Seeks to this time, or to a keyframe near it. */
+    data class SeekNear(val ms: Long) : PlayerEvent
+
     data class SeekBy(val ms: Long) : PlayerEvent
 
     /** A key for seeking was pressed. [direction] is -1 or 1. */
@@ -117,6 +120,8 @@ sealed interface PlayerEvent : Event {
     data class Advanced(override val fileId: Int, val nextId: Int) : Result
 
     data class CachedFound(override val fileId: Int, val parts: List<ClosedFloatingPointRange<Float>>, val telegramRate: Long = 0) : Result
+
+    data class KeyframesFound(override val fileId: Int, val keyframes: Keyframes) : Result
 
     class PreviewFound(override val fileId: Int, val jpeg: ByteArray?) : Result
 

@@ -48,7 +48,9 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         is PlayerEvent.SeekTo -> seekTo(state, playback.copy(seek = null), event.ms)
 
-        is PlayerEvent.SeekBy -> handle(state.withControls(), PlayerEvent.SeekTo(playback.beforeEnd(playback.positionMs + event.ms)))
+        is PlayerEvent.SeekNear -> handle(state, PlayerEvent.SeekTo(playback.landingFor(event.ms)))
+
+        is PlayerEvent.SeekBy -> handle(state.withControls(), PlayerEvent.SeekNear(playback.beforeEnd(playback.positionMs + event.ms)))
 
         is PlayerEvent.SeekStep -> moveTarget(state, playback, playback.seekAfterPress(event.direction, state.now))
 

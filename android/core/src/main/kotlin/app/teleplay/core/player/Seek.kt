@@ -69,17 +69,20 @@ internal fun tickSeek(state: AppState, playback: Playback): Step? {
 }
 
 /** The seek stays on the timeline for a moment, so that Back can undo it. */
-internal fun goToTarget(state: AppState, playback: Playback, seek: Seek): Step? =
-    if (seek.pending) seekTo(state, playback.copy(seek = seek.copy(pending = false)), seek.targetMs) else null
+internal fun goToTarget(state: AppState, playback: Playback, seek: Seek): Step? {
+    if (!seek.pending) return null
+    val landingMs = playback.landingFor(seek.targetMs)
+    return seekTo(state, playback.copy(seek = seek.copy(targetMs = landingMs, pending = false)), landingMs)
+}
 
 internal fun finishSeek(state: AppState, playback: Playback, seek: Seek): Step =
-    if (seek.pending) seekTo(state, playback.copy(seek = null), seek.targetMs) else state.withPlayback(playback.copy(seek = null)).step()
+    if (seek.pending) seekTo(state, playback.copy(seek = null), playback.landingFor(seek.targetMs)) else state.withPlayback(playback.copy(seek = null)).step()
 
 internal fun seekTo(state: AppState, playback: Playback, ms: Long): Step {
     if (!playback.tracks.seekable && ms > 0) return state.withPlayback(playback.copy(seek = null)).tellUnseekable(playback).step()
     val loaded = playback.phase != Phase.Preparing
     val phase = if (playback.phase == Phase.Ended) Phase.Buffering else playback.phase
-    val moved = playback.keepingPlace().copy(positionMs = ms, nextAt = null, phase = phase, restored = false, resumedMs = null)
+    val moved = playback.keepingPlace().copy(positionMs = ms, nextAt = null, phase = phase, restored = false, resumedMs = null, watchedToMs = 0)
     if (playback.released) return if (state.visible) reload(state, moved) else state.withPlayback(moved).step()
     return state.withPlayback(moved).step(EngineCommand.SeekTo(ms).takeIf { loaded })
 }

@@ -21,7 +21,9 @@ import app.teleplay.core.player.Phase
 import app.teleplay.core.player.Planned
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.resumes
 import app.teleplay.core.player.toFailure
+import app.teleplay.core.state.AppState
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Thumbnails
 import app.teleplay.core.stream.ConvertedFilm
@@ -37,6 +39,7 @@ import kotlinx.coroutines.async
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.SharingStarted
+import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.stateIn
 import kotlinx.coroutines.launch
@@ -83,6 +86,7 @@ internal class Files(
         val (file, reload, wish) = request
         val planned = wish?.let { async(services.threads.io) { plan(file, it, request.passthrough) } }
         downloads.finished(file.id)?.let { return@coroutineScope PlayerEvent.Prepared(file, it.subtitles, planned?.await()) }
+        launch { withTimeoutOrNull(START_PATIENCE_MS) { services.state.first { !it.awaitsHints } } }
         val current = if (reload) soon { library.file(file.id) } ?: file else file
         val found = soon { library.subtitles(current) }
         val answer = planned?.await()
@@ -194,6 +198,9 @@ internal class Files(
     suspend fun location(file: MediaFile): String = if (downloads.finished(file.id) != null) downloads.path(file.id).path else remote(file).url()
 }
 
+/** Whether an answer that is on its way may let the film start sooner. */
+private val AppState.awaitsHints: Boolean get() = playback?.run { resumes && keyframes == null } == true
+
 /** Returns the episode that follows [file], or null if [files] lacks it. Only numbers that stand for dates may have gaps. */
 internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFile? {
     val last = file.work?.lastEpisode ?: file.episode ?: return null
@@ -203,6 +210,7 @@ internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFil
 
 /** "e010100" is the first video of 1 January. */
 private const val FIRST_DATE_NUMBER = 10_100
+private const val START_PATIENCE_MS = 300L
 private const val PATIENCE_MS = 1_500L
 private const val DOWNLOAD_PATIENCE_MS = 5_000L
 private const val MAX_SOUND_CHECKS = 100

@@ -2,18 +2,22 @@ package app.teleplay.core.run
 
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.decodeOrNull
+import app.teleplay.core.player.Keyframes
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.player.isDownloaded
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Event
+import kotlinx.coroutines.CompletableJob
+import kotlinx.coroutines.Job
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.StateFlow
 import kotlinx.coroutines.flow.collectLatest
 import kotlinx.coroutines.flow.distinctUntilChanged
 import kotlinx.coroutines.flow.dropWhile
+import kotlinx.coroutines.flow.filter
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.launch
@@ -35,22 +39,35 @@ private class Cached(val size: Long, val ranges: List<CachedRange>, val rate: Lo
 @Serializable
 private class CachedRange(val start: Long, val end: Long)
 
-/** Loads the cached parts and the seek previews of the open file while the timeline shows them. The user is never told of a failure. */
+/** Loads the keyframes of the open file, and its cached parts and seek previews while they are needed. The user is never told of a failure. */
 internal class TimelineLoader(private val state: StateFlow<AppState>, private val fetch: suspend (String) -> ByteArray, private val dispatch: (Event) -> Unit) {
     suspend fun run() = state.map { it.playback?.file?.id }.distinctUntilChanged().collectLatest { id ->
         if (id == null) return@collectLatest
         coroutineScope {
-            launch { followCached(id) }
+            val knowsCached = Job()
+            launch { followCached(id, knowsCached) }
+            launch { followKeyframes(id, knowsCached) }
             followPreviews(id)
         }
     }
 
-    private suspend fun followCached(id: Int) {
+    /** The keyframes wait for the cached parts, because no place would count as at home without these. */
+    private suspend fun followKeyframes(id: Int, knowsCached: Job) {
+        val needed = state.value.run { playback?.run { isVideo && !file.atHome } == true && !isDownloaded(id) }
+        val found = if (needed) Route("/api/files/$id/keyframes").get()?.let { decodeOrNull<Keyframes>(it.decodeToString()) } else null
+        if (found != null) knowsCached.join()
+        // A file that is opened again has lost them.
+        val lacking = state.filter { it.playback?.run { file.id == id && keyframes == null } == true }
+        lacking.collect { dispatch(PlayerEvent.KeyframesFound(id, found ?: Keyframes())) }
+    }
+
+    private suspend fun followCached(id: Int, answered: CompletableJob) {
         val route = Route("/api/files/$id/cached")
         while (route.exists) {
             state.first { it.visible && it.fullScreen.screen == PlayerScreen && it.playback?.needsCached(it.now) == true && !it.isDownloaded(id) }
             route.get()?.let { decodeOrNull<Cached>(it.decodeToString()) }?.takeIf { it.size > 0 }?.let { cached ->
                 dispatch(PlayerEvent.CachedFound(id, cached.ranges.map { it.start.toFloat() / cached.size..it.end.toFloat() / cached.size }, cached.rate))
+                answered.complete()
             }
             delay(CACHED_INTERVAL_MS)
         }

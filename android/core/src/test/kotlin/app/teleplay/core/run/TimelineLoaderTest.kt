@@ -2,6 +2,7 @@ package app.teleplay.core.run
 
 import app.teleplay.core.api.FileVersion
 import app.teleplay.core.api.Problem
+import app.teleplay.core.player.Keyframes
 import app.teleplay.core.player.Phase
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.state.Event
@@ -19,11 +20,12 @@ import org.junit.jupiter.api.Test
 private class Watching(scope: TestScope, respond: (String) -> String) {
     val driver = Driver().play(film(1))
     val requests = ArrayList<String>()
+    var keyframeRequests = 0
     private val state = MutableStateFlow(driver.state)
 
     init {
         suspend fun fetch(path: String): ByteArray {
-            requests += path.removePrefix("/api/files/1/")
+            if (path.endsWith("keyframes")) keyframeRequests++ else requests += path.removePrefix("/api/files/1/")
             delay(100)
             return respond(path.substringAfterLast('/')).encodeToByteArray()
         }
@@ -57,6 +59,18 @@ class TimelineLoaderTest {
     }
 
     @Test
+    fun `keyframes are loaded once, and count when the cached parts are known`() = runTest {
+        val watching = Watching(this) { if (it == "cached") """{"size":1000,"ranges":[]}""" else """{"times":[5.1],"offsets":[70]}""" }
+        delay(1_000)
+        assertEquals(null, watching.driver.playback.keyframes)
+        for (event in listOf(PlayerEvent.ShowControls(true), PlayerEvent.Play(film(1), 0))) {
+            watching.send(event)
+            delay(1_000)
+            assertEquals(Keyframes(listOf(5.1), listOf(70L)) to 1, watching.driver.playback.keyframes to watching.keyframeRequests)
+        }
+    }
+
+    @Test
     fun `a stalled film with a smaller version asks for Telegram's rate`() = runTest {
         val watching = Watching(this) { """{"size":1000,"ranges":[],"telegram":true,"rate":70}""" }
         watching.send(PlayerEvent.VersionsFound(1, listOf(FileVersion(film(2), smaller = true))))
@@ -79,6 +93,7 @@ class TimelineLoaderTest {
         for ((problem, requests) in listOf(Problem(Problem.Kind.Gone, "No such file.") to 2, Problem.unreachable() to 6)) {
             val watching = Watching(this) { throw problem }
             assertEquals(listOf(null, null, null), listOf(100, 200, 300).map { watching.scrub(it, waitMs = 3_000) })
+            assertEquals(Keyframes(), watching.driver.playback.keyframes)
             assertEquals(requests to null, watching.requests.size to watching.driver.state.notice)
         }
     }
