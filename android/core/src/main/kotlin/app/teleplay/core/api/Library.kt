@@ -212,6 +212,11 @@ class Library(private val session: Session) {
         session.send(Call("POST", "/api/files/${file.id}/prepare", body = buildJsonObject { put("position", file.startAt) }, repeatable = true))
     }
 
+    /** The same for the film that a page offers first. The server prepares only the newest of these. */
+    suspend fun warmOffered(id: Int) {
+        session.send(Call("POST", "/api/files/$id/prepare", body = buildJsonObject { put("on_page", true) }, repeatable = true))
+    }
+
     /** A report from before the server's first response waits for one, which tells the server's time. */
     suspend fun report(report: Report) {
         try {

@@ -21,6 +21,7 @@ import app.teleplay.core.screen.FolderEvent
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.WallEvent
 import app.teleplay.core.screen.askName
+import app.teleplay.core.screen.offeredFilm
 import app.teleplay.core.screen.soundWarning
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.Answer
@@ -95,6 +96,10 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         delay(WARM_AFTER_MS)
         orNull { library.warm(file) }
     }
+    private val warmingOffered = KeyedJobs<Int>(scope) { id ->
+        delay(WARM_AFTER_MS)
+        orNull { library.warmOffered(id) }
+    }
 
     /** The stored history must not replace newer settings from the server. */
     private val restored = CompletableDeferred<Unit>()
@@ -132,6 +137,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         val film = state.playback?.takeIf { it.isVideo }?.file?.id
         settings.want(Triple(state.online, film, state.fullScreen.screen == SettingsScreen).takeIf { state.visible })
         warming.want(state.focusedFile?.takeIf { state.usesKeys && state.visible })
+        warmingOffered.want(state.offeredFilm?.id)
     }
 
     /** Loads a query, and again after each change of the library. A load is never cancelled by a change, so that a busy library still appears. */
