@@ -154,7 +154,16 @@ data class LoginCode(val code: String, val deviceCode: String, val match: String
 
 /** A playback position in seconds. [at] lets the server ignore a report that arrives after a newer one. */
 @Serializable
-data class Report(val fileId: Int, val position: Double, val duration: Double?, val completed: Boolean?, val at: String, val serverTime: Boolean = false) {
+data class Report(
+    val fileId: Int,
+    val position: Double,
+    val duration: Double?,
+    val completed: Boolean?,
+    val at: String,
+    val serverTime: Boolean = false,
+    /** The smaller version that plays in place of the file. The server fetches ahead in that one. */
+    val sourceId: Int? = null,
+) {
     /** Returns the report with the server's time, if [aheadMs] tells that. */
     internal fun dated(aheadMs: Long?): Report {
         if (serverTime || aheadMs == null) return this

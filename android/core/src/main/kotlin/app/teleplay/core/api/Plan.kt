@@ -45,7 +45,15 @@ data class Plan(
 
 /** [version] names what the server makes of the film. It is null if the device reads the file itself. [reason] names the fault of a [flawed] step. */
 @Serializable
-data class PlanStep(val kind: String, val reason: String = "", val version: String? = null, val flawed: Boolean = false, val reasonText: Text? = null) {
+data class PlanStep(
+    val kind: String,
+    val reason: String = "",
+    val version: String? = null,
+    val flawed: Boolean = false,
+    val reasonText: Text? = null,
+    /** The limit of a converted picture in bits a second, or 0. */
+    val bitrate: Long = 0,
+) {
     val shownReason: String get() = translated(reason, reasonText)
     val convertsPicture: Boolean get() = kind == "picture"
 }

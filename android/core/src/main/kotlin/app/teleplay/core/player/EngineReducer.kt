@@ -42,7 +42,11 @@ internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEven
 
     is PlayerEvent.FrameRateFound -> frameRateFound(state, playback, event.rate)
 
-    is PlayerEvent.CachedFound -> state.withPlayback(playback.copy(cached = event.parts, telegramRate = event.telegramRate)).step()
+    is PlayerEvent.CachedFound -> state.withPlayback(playback.copy(cached = event.parts, telegramRate = event.telegramRate)).let(::followTelegramRate)
+
+    is PlayerEvent.LineMeasured -> lineMeasured(state, playback, event.rate)
+
+    is PlayerEvent.LineChecked -> lineChecked(state, playback, event.rate)
 
     is PlayerEvent.KeyframesFound -> state.withPlayback(playback.copy(keyframes = event.keyframes)).step()
 
@@ -85,13 +89,15 @@ internal fun AppState.passesSound(playback: Playback) =
     preferences.passthrough && !playback.recovery.decodesSound && history.choiceFor(playback.file).speed == 1f
 
 private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepared): Step {
-    val playback = before.copy(file = event.file, subtitles = event.subtitles ?: before.subtitles)
+    val refreshed = if (before.smaller == null) before.copy(file = event.file) else before.copy(smaller = event.file)
+    val playback = refreshed.copy(subtitles = event.subtitles ?: before.subtitles)
     val planned = event.planned
     val ladder = playback.ladder
     val choiceChanged = if (planned == null) ladder.outdated && ladder.plan != null else planned.wish != ladder.wish
     if (choiceChanged) return state.step(state.prepare(playback, reload = false))
     val plan = planned?.plan ?: return load(state, playback)
     val current = playback.copy(ladder = ladder.copy(plan = plan, outdated = false, busy = false)).withSkips(plan.skips)
+    startLower(state, current)?.let { return it }
     val choice = state.history.choiceFor(playback.file).let { if (playback.file.isEpisode) it.withoutSent() else it }
     val tracks = current.plannedTracks ?: return load(state, current)
     val chosen = current.copy(ladder = tracks.withRemembered(choice))
@@ -112,7 +118,7 @@ internal fun load(state: AppState, before: Playback): Step {
     val speed = state.history.choiceFor(playback.file).speed
     val command = playback.run { Load(file, subtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) }
     return state.withPlayback(playback.copy(phase = Phase.Buffering, loadAt = null, queuedId = null)).step(
-        command.copy(dolbyVision = state.preferences.dolbyVision),
+        command.copy(dolbyVision = state.preferences.dolbyVision, source = playback.source),
         EngineCommand.DelaySubtitles(playback.subtitleDelayMs),
     )
 }
@@ -232,6 +238,8 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
         val message = t("The server cannot convert the film beyond this point. The file may be damaged here.")
         return fail(state, playback.copy(recovery = playback.recovery.reset()), Failure.NotConverted(message))
     }
+    val lacksConverter = failure is Failure.NoConverter || failure is Failure.NotConverted || (failure is Failure.Upstream && failure.converterBusy)
+    if (lacksConverter) undoStep(state, playback)?.let { return it }
     withoutConverter(state, playback, failure)?.let { return it }
     val mayPass = playback.recovery.mayPass(failure, playback.positionMs)
     // Sound that the receiver refuses twice is first decoded here. The new plan converts it if the device has no decoder.
@@ -241,6 +249,7 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
     val ladder = playback.ladder.run { if (failure == Failure.FileChanged) Ladder(quality = quality) else copy(outdated = outdated || decodesSoundNow) }
     val advice = ladder.plan?.shownAdvice
     val recovery = playback.recovery.run { if (mayPass) tryAgain(failure, state.now, playback.positionMs) else after(failure, state.now, advice) }
+    if (recovery.stopped) undoStep(state, playback)?.let { return it }
     val givesUp = !state.visible && recovery.retries > RETRIES_IN_BACKGROUND
     val playing = playback.playing && !recovery.stopped && !givesUp
     val failed = state.withPlayback(playback.copy(recovery = recovery, ladder = ladder, seek = null, playing = playing))
@@ -274,13 +283,22 @@ internal fun report(state: AppState, ended: Boolean = false): Step {
     val playback = state.playback?.takeIf { it.reportedAt != null && !it.restored && (ended || it.phase != Phase.Ended) } ?: return state.step()
     if (!ended && !playback.playing && playback.reportedMs?.let { abs(playback.placeMs - it) < SAME_PLACE_MS } == true) return state.step()
     val reported = state.withPlayback(playback.copy(reportedAt = state.now, reportedMs = playback.placeMs))
-    return saveProgress(reported, playback.file, playback.placeMs, playback.durationMs, ended, playback.movedAt.takeUnless { ended } ?: state.now)
+    val atMs = playback.movedAt.takeUnless { ended } ?: state.now
+    return saveProgress(reported, playback.file, playback.placeMs, playback.durationMs, ended, atMs, playback.smaller?.id)
 }
 
 /** The cards show the new position at once. The server's next answer corrects them by its own rules. */
-internal fun saveProgress(state: AppState, file: MediaFile, positionMs: Long, durationMs: Long, ended: Boolean, atMs: Long = state.now): Step {
+internal fun saveProgress(
+    state: AppState,
+    file: MediaFile,
+    positionMs: Long,
+    durationMs: Long,
+    ended: Boolean,
+    atMs: Long = state.now,
+    sourceId: Int? = null,
+): Step {
     val at = Instant.fromEpochMilliseconds(atMs).toString()
-    val report = Report(file.id, positionMs / 1_000.0, (durationMs / 1_000.0).takeIf { it > 0 }, true.takeIf { ended }, at)
+    val report = Report(file.id, positionMs / 1_000.0, (durationMs / 1_000.0).takeIf { it > 0 }, true.takeIf { ended }, at, sourceId = sourceId)
     val changed = state.mapContent { _, content ->
         if (content.allFiles.none { it.id == file.id }) content else content.mapFiles { if (it.id == file.id) it.after(report) else it }
     }

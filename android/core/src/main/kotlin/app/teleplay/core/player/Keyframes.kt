@@ -27,13 +27,13 @@ private val Playback.index: List<Keyframe>
 private fun Playback.offsetAt(ms: Long): Long {
     val (earlier, later) = index.partition { it.ms <= ms }
     val from = earlier.lastOrNull() ?: Keyframe(0, 0)
-    val to = later.firstOrNull() ?: Keyframe(durationMs, file.fileSize)
+    val to = later.firstOrNull() ?: Keyframe(durationMs, source.fileSize)
     return if (ms >= to.ms) to.offset else from.offset + (to.offset - from.offset) * (ms - from.ms) / (to.ms - from.ms)
 }
 
 /** Whether the server has all bytes between two times at home. */
 internal fun Playback.isCached(fromMs: Long, toMs: Long): Boolean {
-    val (from, to) = listOf(fromMs, toMs).map { offsetAt(it).toFloat() / file.fileSize }
+    val (from, to) = listOf(fromMs, toMs).map { offsetAt(it).toFloat() / source.fileSize }
     return cached.any { from in it && to in it }
 }
 

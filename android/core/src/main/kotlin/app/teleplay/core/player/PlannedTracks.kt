@@ -65,7 +65,7 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
     fun storeOnServer(audio: Int? = null, subtitle: Int? = null): ServerEffect? {
         val file = subtitle?.let { playback.subtitles.getOrNull(it - plan.subtitles.size) }
         val tracks = ChosenTracks(audio, subtitle?.takeIf { it < plan.subtitles.size }, file?.id)
-        return ServerEffect.ChooseTracks(playback.file, tracks).takeIf { playback.file.isEpisode && tracks != ChosenTracks() }
+        return ServerEffect.ChooseTracks(playback.source, tracks).takeIf { playback.file.isEpisode && tracks != ChosenTracks() }
     }
 
     /** Returns the ladder with a choice that only this device knows. It is outdated if they need other steps. */

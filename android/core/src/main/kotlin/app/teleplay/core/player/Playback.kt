@@ -55,6 +55,12 @@ data class Playback(
     val stalls: Stalls = Stalls(),
     /** The files of the same film or episode, with the open one. */
     val versions: List<FileVersion> = emptyList(),
+    /** Whether the user has chosen this version. No other one replaces it then. */
+    val versionIsChosen: Boolean = false,
+    /** It is null for music, and if the user has chosen another quality. */
+    val automatic: Automatic? = null,
+    /** The version that plays in place of [file] on a slow line. */
+    val smaller: MediaFile? = null,
     /** The next episode, or the file that follows a video in its list. It starts by itself at [nextAt]. */
     val next: MediaFile? = null,
     val nextAt: Long? = null,
@@ -90,7 +96,7 @@ data class Playback(
     /** The film waits until this time for the television, which changes its refresh rate. */
     val loadAt: Long? = null,
     val zoom: Zoom = Zoom.Fit,
-    /** The parts of the file that the server has at home, from 0 to 1. They are placed by bytes, so their times are estimates. */
+    /** The parts of the [source] that the server has at home, from 0 to 1. They are placed by bytes, so their times are estimates. */
     val cached: List<ClosedFloatingPointRange<Float>> = emptyList(),
     /** It is null until the server has answered, also about [cached]. */
     val keyframes: Keyframes? = null,
@@ -100,6 +106,9 @@ data class Playback(
     val preview: ByteArray? = null,
 ) {
     val isVideo: Boolean get() = file.fileType == FileType.Video
+
+    /** The file that gives the bytes, the plan, the tracks and the subtitles. The position and all else belong to [file]. */
+    val source: MediaFile get() = smaller ?: file
 
     internal val plannedTracks: PlannedTracks? get() = ladder.plan?.takeIf { isVideo && it.knowsTracks }?.let { PlannedTracks(this, it) }
 

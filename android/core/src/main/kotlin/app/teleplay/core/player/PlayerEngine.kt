@@ -49,6 +49,8 @@ data class Load(
     val durationMs: Long = file.durationMs,
     /** With false, a film plays without Dolby Vision if it can. */
     val dolbyVision: Boolean = true,
+    /** The file whose [Media] the engine gets. Its events still name [file]. */
+    val source: MediaFile = file,
 ) : Effect
 
 /** See [PlayerEngine.loadNext]. */

@@ -12,7 +12,7 @@ import app.teleplay.core.state.Event
 data class Planned(val wish: Wish, val plan: Plan?)
 
 sealed interface PlayerEvent : Event {
-    data class Play(val file: MediaFile, val startMs: Long) : PlayerEvent
+    data class Play(val file: MediaFile, val startMs: Long, val versionIsChosen: Boolean = false) : PlayerEvent
 
     /** Plays the songs and videos of a list, one after the other. */
     data class PlayAll(val files: List<MediaFile>) : PlayerEvent
@@ -65,7 +65,7 @@ sealed interface PlayerEvent : Event {
 
     data class ChooseSubtitle(val track: Track?) : PlayerEvent
 
-    /** [height] is null for the film's own quality. */
+    /** [height] is null for "Automatic", and 0 for the original. */
     data class ChooseQuality(val height: Int?) : PlayerEvent
 
     data class ChooseVersion(val version: FileVersion) : PlayerEvent
@@ -92,8 +92,11 @@ sealed interface PlayerEvent : Event {
         val fileId: Int
     }
 
+    /** A result that holds only for [Playback.source]. */
+    sealed interface SourceResult : Result
+
     /** [subtitles] is null if the server has not told them in time. [planned] is null if no plan was asked for. */
-    data class Prepared(val file: MediaFile, val subtitles: List<Subtitle>?, val planned: Planned? = null) : Result {
+    data class Prepared(val file: MediaFile, val subtitles: List<Subtitle>?, val planned: Planned? = null) : SourceResult {
         override val fileId: Int get() = file.id
     }
 
@@ -119,9 +122,15 @@ sealed interface PlayerEvent : Event {
     /** The song has ended, and the engine has continued with the one of [LoadNext]. */
     data class Advanced(override val fileId: Int, val nextId: Int) : Result
 
-    data class CachedFound(override val fileId: Int, val parts: List<ClosedFloatingPointRange<Float>>, val telegramRate: Long = 0) : Result
+    data class CachedFound(override val fileId: Int, val parts: List<ClosedFloatingPointRange<Float>>, val telegramRate: Long = 0) : SourceResult
 
-    data class KeyframesFound(override val fileId: Int, val keyframes: Keyframes) : Result
+    data class KeyframesFound(override val fileId: Int, val keyframes: Keyframes) : SourceResult
+
+    /** The bits a second that have arrived while the engine has waited for them. */
+    data class LineMeasured(override val fileId: Int, val rate: Long) : SourceResult
+
+    /** The bits a second at which the node has sent bytes that it has at home. */
+    data class LineChecked(override val fileId: Int, val rate: Long) : SourceResult
 
     class PreviewFound(override val fileId: Int, val jpeg: ByteArray?) : Result
 

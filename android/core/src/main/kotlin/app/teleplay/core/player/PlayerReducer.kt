@@ -14,6 +14,7 @@ import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.isOpen
 import app.teleplay.core.state.step
+import app.teleplay.core.store.ORIGINAL_QUALITY
 import app.teleplay.core.store.TrackChoice
 import app.teleplay.core.text.t
 import kotlin.random.Random
@@ -31,7 +32,7 @@ internal fun reducePlayer(state: AppState, event: PlayerEvent): Step = reduceEve
 
 private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
     if (event is PlayerEvent.DisplayChanged) return displayChanged(state, event)
-    if (event is PlayerEvent.Play) return play(state, event.file, event.startMs)
+    if (event is PlayerEvent.Play) return play(state, event)
     if (event is PlayerEvent.PlayAll) return playAll(state, event.files)
     if (event is PlayerEvent.PlayedElsewhere) {
         val closed = if (state.playback?.file?.id == event.file.id) state.closePlayer().copy(playback = null).step(EngineCommand.Stop) else state.step()
@@ -40,7 +41,7 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
     val playback = state.playback ?: return state.step()
     val queue = playback.queue
     return when (event) {
-        is PlayerEvent.Result -> if (event.fileId == playback.file.id) reduceResult(state, playback, event) else state.step()
+        is PlayerEvent.Result -> if (playback.isMeantBy(event)) reduceResult(state, playback, event) else state.step()
 
         PlayerEvent.Stop -> report(state).then { it.closePlayer().copy(playback = null).step(EngineCommand.Stop) }
 
@@ -124,6 +125,8 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
     } ?: state.step()
 }
 
+private fun Playback.isMeantBy(result: PlayerEvent.Result) = result.fileId == source.id || (result.fileId == file.id && result !is PlayerEvent.SourceResult)
+
 private fun skip(state: AppState, playback: Playback, by: Int): Step {
     val startMs = playback.followingChapter(0)?.startMs ?: 0
     val chapter = playback.followingChapter(by)
@@ -160,9 +163,11 @@ private fun AppState.closePlayer() = copy(stack = stack.takeWhile { it.screen !=
 
 private fun AppState.withChoice(change: (TrackChoice) -> TrackChoice) = copy(history = playback?.let { history.withChoice(it.file, change) } ?: history)
 
-private fun play(state: AppState, file: MediaFile, startMs: Long): Step {
+private fun play(state: AppState, event: PlayerEvent.Play): Step {
+    val (file, startMs, versionIsChosen) = event
     val queue = Queue(listOf(file)).takeIf { file.fileType == FileType.Audio }
-    return openInPlayer(state.showPlayer(), file, startMs, queue).then { it.step(queue?.let { ServerEffect.FindAlbum(file) }) }
+    return openInPlayer(state.showPlayer(), file, startMs, queue)
+        .then { it.copy(playback = it.playback?.copy(versionIsChosen = versionIsChosen)).step(queue?.let { ServerEffect.FindAlbum(file) }) }
 }
 
 private fun AppState.showPlayer() = copy(stack = closePlayer().stack.dropLastWhile { it.screen is Dialog }).push(PlayerScreen)
@@ -194,12 +199,14 @@ private fun replaceOpenFile(state: AppState, file: MediaFile, startMs: Long, que
 /** The caller has reported the position of the file that was open. */
 internal fun openFile(state: AppState, file: MediaFile, startMs: Long, queue: Queue?): Step {
     val isVideo = file.fileType == FileType.Video
-    val ladder = Ladder(quality = state.preferences.run { if (state.onMobileData) mobileQuality else quality }.takeIf { isVideo })
+    val height = state.chosenQuality
+    val ladder = Ladder(quality = height?.takeIf { isVideo && it != ORIGINAL_QUALITY })
     val locked = state.playback?.locked == true && isVideo
     val timer = state.playback?.sleepTimer?.takeUnless { timer -> isVideo || timer.isOver(state.now) }
     val next = queue?.takeIf { isVideo }?.following(file, 1)
     val zoom = state.playback?.zoom ?: Zoom.Fit
     val playback = Playback(file, startMs, ladder = ladder, next = next, queue = queue, locked = locked, zoom = zoom, sleepTimer = timer)
+        .copy(automatic = Automatic().takeIf { isVideo && height == null })
     val pausePrevious = EngineCommand.SetPlaying(false).takeIf { state.playback?.let { old -> old.phase != Phase.Ended } == true }
     val findNext = ServerEffect.FindNext(file).takeIf { queue == null || (file.isEpisode && next?.isEpisode == true) }
     val findTitle = file.work?.takeIf { file.isEpisode }?.let { work -> ServerEffect.FindEpisodeTitle(file.id, work.id) }
@@ -221,12 +228,18 @@ internal fun planAgain(state: AppState, playback: Playback, ladder: Ladder = pla
 internal fun AppState.usesPlan(playback: Playback) = (playback.isVideo && !isDownloaded(playback.file.id)) || playback.ladder.run { plan != null || wantsPlan }
 
 internal fun AppState.prepare(playback: Playback, reload: Boolean) =
-    ServerEffect.Prepare(playback.file, reload, playback.ladder.wish.takeIf { usesPlan(playback) && playback.ladder.outdated }, passesSound(playback))
+    ServerEffect.Prepare(playback.source, reload, playback.ladder.wish.takeIf { usesPlan(playback) && playback.ladder.outdated }, passesSound(playback))
+
+private val AppState.chosenQuality: Int? get() = if (onMobileData) preferences.mobileQuality else preferences.quality
 
 /** The choice lasts for later films on the same kind of network. */
 private fun chooseQuality(state: AppState, playback: Playback, height: Int?): Step {
     val remembered = state.copy(preferences = state.preferences.run { if (state.onMobileData) copy(mobileQuality = height) else copy(quality = height) })
-    return if (height == playback.ladder.quality) remembered.step() else planAgain(remembered, playback, playback.ladder.copy(quality = height))
+    if (height == null && playback.automatic != null) return remembered.step()
+    val chosen = playback.copy(automatic = Automatic().takeIf { height == null })
+    val limit = height.takeIf { it != ORIGINAL_QUALITY }
+    val playsAlready = limit == playback.ladder.quality && playback.smaller == null
+    return if (playsAlready) remembered.withPlayback(chosen).step() else playFrom(remembered, chosen, playback.file, limit)
 }
 
 private fun chooseAudio(state: AppState, playback: Playback, track: Track): Step {

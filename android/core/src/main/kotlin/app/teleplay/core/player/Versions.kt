@@ -17,20 +17,23 @@ internal fun AppState.smallerVersion(playback: Playback): FileVersion? {
     fun fits(file: MediaFile) = file.fileSize <= deliveredBytes
     // Otherwise the slow line is the one to this device, whose rate is unknown.
     val waitsForTelegram = !playback.file.atHome && !fits(playback.file)
-    val smaller = playableVersions.filter { it.smaller }.sortedBy { it.file.fileSize }
+    val smaller = playableVersions.filter { it.smaller && playback.smaller == null }.sortedBy { it.file.fileSize }
     return smaller.lastOrNull { waitsForTelegram && fits(it.file) } ?: smaller.firstOrNull()
 }
 
 /** Changes to another version. A list continues and a pause stays, unless a failure has caused it. */
 internal fun chooseVersion(state: AppState, playback: Playback, version: FileVersion): Step {
     val file = version.file
-    if (file.id == playback.file.id) return state.step()
+    if (file.id == playback.file.id) {
+        val chosen = playback.copy(versionIsChosen = true)
+        return if (playback.smaller == null) state.withPlayback(chosen).step() else playFrom(state, chosen, file, height = null)
+    }
     val startMs = if (version.sameCut) playback.positionMs else file.startAt * 1_000L
     val playing = playback.playing || playback.recovery.stopped
     val skipping = if (version.sameCut) playback.skipping.run { Skipping(skippedIntro = skippedIntro, watchesCredits = watchesCredits) } else Skipping()
     return report(state)
         .then { openFile(it, file, startMs, playback.queue?.replace(playback.file, file)) }
-        .then { it.copy(playback = it.playback?.copy(playing = playing, skipping = skipping)).step() }
+        .then { it.copy(playback = it.playback?.copy(playing = playing, skipping = skipping, versionIsChosen = true)).step() }
 }
 
 /** A list decides which episode is next, but the server still knows its version and whether one is missing. */

@@ -172,7 +172,7 @@ class App(
 
             is ServerEffect -> connection?.run(effect)
 
-            is Load -> connection?.let { engine.load(effect, it.files.media(effect.file)) }
+            is Load -> connection?.let { engine.load(effect, it.files.media(effect.source)) }
 
             is LoadNext -> connection?.let { engine.loadNext(effect.song?.let { song -> song to it.files.media(song) }) }
 

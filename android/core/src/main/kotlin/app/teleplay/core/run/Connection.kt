@@ -16,7 +16,9 @@ import app.teleplay.core.api.orNull
 import app.teleplay.core.api.serverNeedsUpdate
 import app.teleplay.core.api.shownLabel
 import app.teleplay.core.backoffMs
+import app.teleplay.core.player.Phase
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.isSteppedDown
 import app.teleplay.core.screen.FolderEvent
 import app.teleplay.core.screen.SettingsScreen
 import app.teleplay.core.screen.WallEvent
@@ -92,6 +94,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
     private val queries = KeyedJobs<Pair<Query, Int>>(scope) { (query, _) -> keepCurrent(query) }
     private val updates = KeyedJobs<Pair<Boolean, Boolean>>(scope) { followServer() }
     private val downloadsCheck = KeyedJobs<Boolean>(scope) { files.checkDownloads(account.isChild) }
+    private val lineChecks = KeyedJobs<Pair<Int, Int?>>(scope) { (fileId, _) -> files.checkLine(fileId) }
     private val warming = KeyedJobs<MediaFile>(scope) { file ->
         delay(WARM_AFTER_MS)
         orNull { library.warm(file) }
@@ -136,6 +139,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
         downloadsCheck.want(state.online.takeIf { state.visible })
         val film = state.playback?.takeIf { it.isVideo }?.file?.id
         settings.want(Triple(state.online, film, state.fullScreen.screen == SettingsScreen).takeIf { state.visible })
+        lineChecks.want(state.playback?.takeIf { it.isSteppedDown && it.playing && it.phase != Phase.Ended }?.run { source.id to ladder.quality })
         warming.want(state.focusedFile?.takeIf { state.usesKeys && state.visible })
         warmingOffered.want(state.offeredFilm?.id)
     }

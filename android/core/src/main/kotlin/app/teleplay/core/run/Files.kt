@@ -21,6 +21,7 @@ import app.teleplay.core.player.Phase
 import app.teleplay.core.player.Planned
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.rememberedRate
 import app.teleplay.core.player.resumes
 import app.teleplay.core.player.toFailure
 import app.teleplay.core.state.AppState
@@ -29,11 +30,16 @@ import app.teleplay.core.store.Thumbnails
 import app.teleplay.core.stream.ConvertedFilm
 import app.teleplay.core.stream.ConvertedSource
 import app.teleplay.core.stream.FileSource
+import app.teleplay.core.stream.LineMeter
 import app.teleplay.core.stream.MemorySource
 import app.teleplay.core.stream.NetworkSource
+import app.teleplay.core.stream.PIECE_BYTES
+import app.teleplay.core.stream.RANGE_BYTES
+import app.teleplay.core.stream.RangeReader
 import app.teleplay.core.stream.RemoteFile
 import app.teleplay.core.stream.blocking
 import app.teleplay.core.stream.bytesPerSecond
+import app.teleplay.core.stream.probe
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.async
 import kotlinx.coroutines.coroutineScope
@@ -112,7 +118,7 @@ internal class Files(
 
     /** Tells the server when the player has left a converted film. The request outlives the connection. */
     fun follow(playback: Playback?) {
-        val film = lastPlayed.lastOrNull()?.converted?.takeIf { it.fileId == playback?.file?.id && !playback.released }
+        val film = lastPlayed.lastOrNull()?.converted?.takeIf { it.fileId == playback?.source?.id && !playback.released }
         if (film != null && playback?.phase == Phase.Preparing) return
         val wanted = film?.takeIf { playback?.ladder?.version != null }
         converting?.takeIf { it != wanted }?.let { services.threads.main.launch(services.threads.io) { it.stop() } }
@@ -126,6 +132,23 @@ internal class Files(
         PlayerEvent.Failed(fileId, denial.toFailure()).takeIf { downloads.finished(fileId) == null }
     }
 
+    /** Measures the line every 30 seconds with bytes that the node has at home, because a player with a full buffer never shows how fast it is. */
+    suspend fun checkLine(fileId: Int) {
+        while (true) {
+            delay(LINE_CHECK_INTERVAL_MS)
+            val played = lastPlayed.lastOrNull { it.file.id == fileId } ?: continue
+            val playback = services.state.value.playback ?: continue
+            val part = playback.cached.maxByOrNull { it.endInclusive - it.start } ?: continue
+            val (start, end) = listOf(part.start, part.endInclusive).map { (it.toDouble() * played.file.fileSize).toLong() }
+            // The ends of a part are rounded, so the probe takes its middle. It has at most three seconds of the original.
+            val half = minOf((end - start) / 4, 3 * bytesPerSecond(playback.file) / 2, RANGE_BYTES / 2L)
+            val middle = (start + end) / 2
+            if (half < PIECE_BYTES) continue
+            val rate = withContext(services.threads.io) { played.remote.probe(middle - half, middle + half, services.clock) }
+            services.dispatch(PlayerEvent.LineChecked(fileId, rate))
+        }
+    }
+
     private suspend fun <T> soon(request: suspend () -> T): T? = withTimeoutOrNull(PATIENCE_MS) { orNull { request() } }
 
     fun media(file: MediaFile): Media {
@@ -134,11 +157,13 @@ internal class Files(
             ?: remote(file).let { Played(file, it, ConvertedFilm(file.id, server, it::ticket)) }
         val remote = played.remote
         lastPlayed = (lastPlayed - played + played).takeLast(2)
+        val meter = LineMeter(services.clock) { rate -> services.threads.main.launch { services.dispatch(PlayerEvent.LineMeasured(file.id, rate)) } }
+        val metered = RangeReader { from, to, sink -> meter.measure(sink) { remote.read(from, to, it) } }
         return object : Media {
             override fun open() =
-                if (downloaded) FileSource(downloads.path(file.id)) else NetworkSource(remote, file.fileSize, bytesPerSecond(file), scope, services.clock)
+                if (downloaded) FileSource(downloads.path(file.id)) else NetworkSource(metered, file.fileSize, bytesPerSecond(file), scope, services.clock)
 
-            override fun open(version: String, startMs: Long, durationMs: Long) = ConvertedSource(played.converted, version, startMs, durationMs, scope)
+            override fun open(version: String, startMs: Long, durationMs: Long) = ConvertedSource(played.converted, version, startMs, durationMs, scope, meter)
 
             override suspend fun subtitles(track: Int, fromMs: Long) = played.converted.subtitles(track, fromMs)
 
@@ -199,7 +224,11 @@ internal class Files(
 }
 
 /** Whether an answer that is on its way may let the film start sooner. */
-private val AppState.awaitsHints: Boolean get() = playback?.run { resumes && keyframes == null } == true
+private val AppState.awaitsHints: Boolean
+    get() = playback?.run {
+        val mayNeedVersions = automatic != null && reportedAt == null && rememberedRate != null
+        (resumes && keyframes == null) || (mayNeedVersions && versions.isEmpty())
+    } == true
 
 /** Returns the episode that follows [file], or null if [files] lacks it. Only numbers that stand for dates may have gaps. */
 internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFile? {
@@ -211,6 +240,7 @@ internal fun nextEpisodeAmong(files: List<MediaFile>, file: MediaFile): MediaFil
 /** "e010100" is the first video of 1 January. */
 private const val FIRST_DATE_NUMBER = 10_100
 private const val START_PATIENCE_MS = 300L
+private const val LINE_CHECK_INTERVAL_MS = 30_000L
 private const val PATIENCE_MS = 1_500L
 private const val DOWNLOAD_PATIENCE_MS = 5_000L
 private const val MAX_SOUND_CHECKS = 100

@@ -27,7 +27,7 @@ private data class PlayerReport(val fileId: Int, val activity: String)
 
 /** A paused player in the background counts as stopped, so that it does not use the network for hours. */
 private val AppState.playerReport: PlayerReport?
-    get() = playback?.takeIf { (it.playing || visible) && it.phase != Phase.Ended && !it.recovery.stopped }?.let { PlayerReport(it.file.id, it.activity) }
+    get() = playback?.takeIf { (it.playing || visible) && it.phase != Phase.Ended && !it.recovery.stopped }?.let { PlayerReport(it.source.id, it.activity) }
 
 private val Playback.activity: String
     get() = when {

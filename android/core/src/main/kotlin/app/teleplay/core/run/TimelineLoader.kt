@@ -6,6 +6,7 @@ import app.teleplay.core.player.Keyframes
 import app.teleplay.core.player.Playback
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.player.isDownloaded
+import app.teleplay.core.player.watchesLine
 import app.teleplay.core.screen.PlayerScreen
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Event
@@ -41,7 +42,7 @@ private class CachedRange(val start: Long, val end: Long)
 
 /** Loads the keyframes of the open file, and its cached parts and seek previews while they are needed. The user is never told of a failure. */
 internal class TimelineLoader(private val state: StateFlow<AppState>, private val fetch: suspend (String) -> ByteArray, private val dispatch: (Event) -> Unit) {
-    suspend fun run() = state.map { it.playback?.file?.id }.distinctUntilChanged().collectLatest { id ->
+    suspend fun run() = state.map { it.playback?.source?.id }.distinctUntilChanged().collectLatest { id ->
         if (id == null) return@collectLatest
         coroutineScope {
             val knowsCached = Job()
@@ -53,11 +54,11 @@ internal class TimelineLoader(private val state: StateFlow<AppState>, private va
 
     /** The keyframes wait for the cached parts, because no place would count as at home without these. */
     private suspend fun followKeyframes(id: Int, knowsCached: Job) {
-        val needed = state.value.run { playback?.run { isVideo && !file.atHome } == true && !isDownloaded(id) }
+        val needed = state.value.run { playback?.run { isVideo && !source.atHome } == true && !isDownloaded(id) }
         val found = if (needed) Route("/api/files/$id/keyframes").get()?.let { decodeOrNull<Keyframes>(it.decodeToString()) } else null
         if (found != null) knowsCached.join()
         // A file that is opened again has lost them.
-        val lacking = state.filter { it.playback?.run { file.id == id && keyframes == null } == true }
+        val lacking = state.filter { it.playback?.run { source.id == id && keyframes == null } == true }
         lacking.collect { dispatch(PlayerEvent.KeyframesFound(id, found ?: Keyframes())) }
     }
 
@@ -97,7 +98,7 @@ internal class TimelineLoader(private val state: StateFlow<AppState>, private va
 }
 
 /** The same answer has Telegram's rate, by which a stalled film finds a smaller version. */
-private fun Playback.needsCached(now: Long) = showsControls(now) || (stalls.beganAt != null && !recovery.stopped && versions.any { it.smaller })
+private fun Playback.needsCached(now: Long) = showsControls(now) || watchesLine || (stalls.beganAt != null && !recovery.stopped && versions.any { it.smaller })
 
 /** The second whose preview stands for the target of the seek, or null. */
 private val Playback.previewSecond: Long?

@@ -184,7 +184,7 @@ private fun versionsItem(work: Work): Item? {
     val versions = work.filesAs("version").mapIndexed { index, file ->
         val title = file.work?.label ?: t("Version {number}", "number" to index + 1)
         val quality = (listOfNotNull(file.lossMark, file.media?.resolution) + file.badges).distinct() - title
-        Item(title, resume(file), "file ${file.id}", detail = quality.joinFacts())
+        Item(title, resume(file).copy(versionIsChosen = true), "file ${file.id}", detail = quality.joinFacts())
     }
     return Item(t("Versions"), AppEvent.Open(Choice(t("Versions"), versions)), "versions", Icon.Versions).takeIf { versions.size > 1 }
 }

@@ -17,6 +17,7 @@ import app.teleplay.core.state.Focus
 import app.teleplay.core.state.Icon
 import app.teleplay.core.state.Item
 import app.teleplay.core.state.Page
+import app.teleplay.core.store.ORIGINAL_QUALITY
 import app.teleplay.core.text.currentLanguage
 import app.teleplay.core.text.plural
 import app.teleplay.core.text.sentences
@@ -162,18 +163,24 @@ data object SleepDialog : Dialog {
     }
 }
 
-internal fun qualityName(height: Int?) = height?.let { "${it}p" } ?: tIn("quality", "Best")
+internal fun qualityName(height: Int?) = when (height) {
+    null -> t("Automatic")
+    ORIGINAL_QUALITY -> t("Original")
+    else -> "${height}p"
+}
+
+/** The user's choice of quality. A height that this film does not exceed counts as the original. */
+private val AppState.shownQuality: Int?
+    get() = playback?.takeIf { it.automatic == null }?.ladder?.run { plan?.qualities?.find { it.height == quality }?.height ?: ORIGINAL_QUALITY }
 
 data object QualityDialog : Dialog {
     override fun page(state: AppState): Page {
         val ladder = state.playback?.ladder
-        val qualities = ladder?.plan?.qualities.orEmpty()
-        val best = Item(tIn("quality", "Best"), PlayerEvent.ChooseQuality(null), "best", selected = qualities.none { it.height == ladder?.quality })
-        val smaller = qualities.map {
-            val rate = t("{number} Mbit/s", "number" to currentLanguage.number(it.bitrate / 1e6, decimals = 1))
-            Item("${it.height}p", PlayerEvent.ChooseQuality(it.height), "${it.height}", detail = rate, selected = it.height == ladder?.quality)
+        fun item(height: Int?) = Item(qualityName(height), PlayerEvent.ChooseQuality(height), "$height", selected = height == state.shownQuality)
+        val converted = ladder?.plan?.qualities.orEmpty().map {
+            item(it.height).copy(detail = t("{number} Mbit/s", "number" to currentLanguage.number(it.bitrate / 1e6, decimals = 1)))
         }
-        return menuPage(t("Quality"), listOf(best) + smaller, sentences(ladder?.step?.shownReason, ladder?.plan?.shownAdvice))
+        return menuPage(t("Quality"), listOf(item(null), item(ORIGINAL_QUALITY)) + converted, sentences(ladder?.step?.shownReason, ladder?.plan?.shownAdvice))
     }
 }
 
@@ -190,7 +197,7 @@ data object QueueDialog : Dialog {
 data object PlayerMenu : Dialog {
     override fun page(state: AppState): Page {
         val ladder = state.playback?.ladder
-        val quality = qualityName(ladder?.quality)
+        val quality = qualityName(state.shownQuality)
         val zoom = state.playback?.takeIf { it.isVideo }?.zoom
         val zooms = Zoom.entries.map { Item(it.title, PlayerEvent.SetZoom(it), it.name, selected = it == zoom) }
         val items = listOf(

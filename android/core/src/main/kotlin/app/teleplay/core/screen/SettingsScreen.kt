@@ -14,6 +14,7 @@ import app.teleplay.core.state.RowStyle
 import app.teleplay.core.state.Screen
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Account
+import app.teleplay.core.store.ORIGINAL_QUALITY
 import app.teleplay.core.store.Preferences
 import app.teleplay.core.store.SubtitleStyle
 import app.teleplay.core.text.plural
@@ -66,7 +67,7 @@ data object SettingsScreen : Screen {
     }
 }
 
-private val heights = listOf(null, 1080, 720, 480)
+private val heights = listOf(null, ORIGINAL_QUALITY, 1080, 720, 480)
 
 private fun setAutoplay(state: AppState) = when (state.history.settings?.canChangeAutoplay) {
     false -> AppEvent.Notify(t("An adult can change this in the web app, in this profile's settings."))

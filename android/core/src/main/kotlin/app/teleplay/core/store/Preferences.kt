@@ -42,10 +42,17 @@ data class Preferences(
     val shared: Boolean = false,
     /** Some devices show a black picture for Dolby Vision together with HDR10+. */
     val dolbyVision: Boolean = true,
-    /** The greatest height of a film's picture, or null for its own. */
+    /** The greatest height of a film's picture, [ORIGINAL_QUALITY], or null for "Automatic". */
     val quality: Int? = null,
     val mobileQuality: Int? = null,
+    val slowLine: SlowLine? = null,
 )
+
+const val ORIGINAL_QUALITY = 0
+
+/** The bits a second of a line that was too slow for a film, with the server's address, the kind of network and the time. */
+@Serializable
+data class SlowLine(val origin: String, val mobile: Boolean, val rate: Long, val at: Long)
 
 /** A track as it can be recognised in the next episode. */
 @Serializable

@@ -18,6 +18,7 @@ class ConvertedSource(
     private val startMs: Long,
     val durationMs: Long,
     private val scope: CoroutineScope,
+    private val meter: LineMeter = LineMeter({ 0L }) {},
 ) : ByteSource {
     private var job: Job? = null
     private var pieces = Channel<ByteArray>()
@@ -37,7 +38,7 @@ class ConvertedSource(
         val start = CompletableDeferred<Long>()
         job = scope.launch {
             try {
-                film.stream(version, from, { start.complete(it) }, channel::send)
+                meter.measure(channel::send) { sink -> film.stream(version, from, { start.complete(it) }, sink) }
             } catch (e: Problem) {
                 start.completeExceptionally(if (e.kind == Problem.Kind.Gone) Problem(e.kind, e.message, "no_version", text = e.text) else e)
                 channel.close(e)

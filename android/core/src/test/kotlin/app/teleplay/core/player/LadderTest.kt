@@ -260,7 +260,7 @@ class LadderTest {
         val session = Session(claimsDts = true).play().act { open(PlayerMenu).tap("Quality").tap("720p") }
         assertEquals("720-stereo0 777 s a text 1", session.playing)
         assertEquals("720-stereo0 60 s a text 1", session.play(2).playing)
-        assertEquals("direct 777 s a0 text 1", session.act { open(PlayerMenu).tap("Quality").tap("Best") }.playing)
+        assertEquals("direct 777 s a0 text 1", session.act { open(PlayerMenu).tap("Quality").tap("Original") }.playing)
     }
 
     @Test

@@ -7,6 +7,7 @@ import app.teleplay.core.api.Skippable
 import app.teleplay.core.screen.WorkScreen
 import app.teleplay.core.state.Effect
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.store.ORIGINAL_QUALITY
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.albumWork
 import app.teleplay.core.testing.film
@@ -31,7 +32,8 @@ class VersionsTest {
 
     private fun other(id: Int, megabytes: Int) = open.copy(id = id, fileSize = megabytes * 1_000_000L, versionOf = open.id)
 
-    private fun watching(found: List<FileVersion> = versions) = Driver().play(open, 600_000).send(PlayerEvent.VersionsFound(open.id, found))
+    private fun watching(found: List<FileVersion> = versions) =
+        Driver().play(open, 600_000).send(PlayerEvent.VersionsFound(open.id, found), PlayerEvent.ChooseQuality(ORIGINAL_QUALITY))
 
     private fun Driver.stall(ms: Long) = status(playback.positionMs, Phase.Buffering).wait(ms)
 
