@@ -107,7 +107,7 @@ class ConvertedTest {
 
         val otherDevice = runBlocking { Library(demo.logIn()) }
         val stored = application.scope.async(Dispatchers.IO) { otherDevice.changes().map { otherDevice.position(film.id) }.first { it > 21 } }
-        app.send(PlayerEvent.SeekBy(24_000))
+        app.send(PlayerEvent.SeekTo(45_000))
         awaitReady(45_000)
         awaitFrame(44)
         await("the position on the server") { stored.takeIf { it.isCompleted } }

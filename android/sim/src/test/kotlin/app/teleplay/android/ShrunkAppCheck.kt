@@ -123,6 +123,7 @@ class ShrunkAppCheck {
             demo.sendFile("Disc.mkv", bytes, "video", seconds = 900)
             otherDevice.find("Disc").also { otherDevice.report(Report(it.id, 302.0, 900.0, null, Instant.now().toString())) }
         }
+        runBlocking { otherDevice.bytes("/api/stream/${film.id}") } // seeks are exact in a film that is at home
 
         startScreenReader()
         val link = Intent(Intent.ACTION_VIEW, Uri.parse("teleplay://server?address=${demo.origin}"))
