@@ -161,8 +161,8 @@ data class Report(
     val completed: Boolean?,
     val at: String,
     val serverTime: Boolean = false,
-    /** The smaller version that plays in place of the file. The server fetches ahead in that one. */
-    val sourceId: Int? = null,
+    /** Whether a smaller version plays in place of the file. The server then fetches nothing ahead in the file. */
+    val otherVersion: Boolean = false,
 ) {
     /** Returns the report with the server's time, if [aheadMs] tells that. */
     internal fun dated(aheadMs: Long?): Report {

@@ -284,7 +284,7 @@ internal fun report(state: AppState, ended: Boolean = false): Step {
     if (!ended && !playback.playing && playback.reportedMs?.let { abs(playback.placeMs - it) < SAME_PLACE_MS } == true) return state.step()
     val reported = state.withPlayback(playback.copy(reportedAt = state.now, reportedMs = playback.placeMs))
     val atMs = playback.movedAt.takeUnless { ended } ?: state.now
-    return saveProgress(reported, playback.file, playback.placeMs, playback.durationMs, ended, atMs, playback.smaller?.id)
+    return saveProgress(reported, playback.file, playback.placeMs, playback.durationMs, ended, atMs, otherVersion = playback.smaller != null)
 }
 
 /** The cards show the new position at once. The server's next answer corrects them by its own rules. */
@@ -295,10 +295,10 @@ internal fun saveProgress(
     durationMs: Long,
     ended: Boolean,
     atMs: Long = state.now,
-    sourceId: Int? = null,
+    otherVersion: Boolean = false,
 ): Step {
     val at = Instant.fromEpochMilliseconds(atMs).toString()
-    val report = Report(file.id, positionMs / 1_000.0, (durationMs / 1_000.0).takeIf { it > 0 }, true.takeIf { ended }, at, sourceId = sourceId)
+    val report = Report(file.id, positionMs / 1_000.0, (durationMs / 1_000.0).takeIf { it > 0 }, true.takeIf { ended }, at, otherVersion = otherVersion)
     val changed = state.mapContent { _, content ->
         if (content.allFiles.none { it.id == file.id }) content else content.mapFiles { if (it.id == file.id) it.after(report) else it }
     }

@@ -91,7 +91,7 @@ class AutomaticTest {
         assertEquals(1 to 60_000L, driver.effectsOf<Load>().last().run { file.id to startMs })
         assertEquals("Automatic" to null, driver.open(QualityDialog).focused to driver.state.preferences.quality)
         val reports = driver.status(70_000).send(PlayerEvent.Stop).effectsOf<ServerEffect.SaveProgress>().map { it.report }
-        assertEquals(listOf(1 to 2), reports.map { it.fileId to it.sourceId }.distinct())
+        assertEquals(listOf(1 to true), reports.map { it.fileId to it.otherVersion }.distinct())
     }
 
     @Test
