@@ -47,23 +47,21 @@ const withSmaller = (...files: Schemas['File'][]) =>
   })
 const withCache = (cached: Partial<Schemas['Cached']>) =>
   answer('GET /api/files/{id}/cached', { ...WHOLE, telegram: true, rate: 0, ...cached })
+const withQualities = answer('GET /api/files/{id}/playback-plan', ({ query }) => {
+  const quality = query.get('quality')
+  const qualities = [
+    { height: 480, bitrate: 1_500_000 },
+    { height: 360, bitrate: 700_000 },
+  ]
+  return aPlan([quality ? `picture ${quality}-stereo0` : 'direct'], { qualities })
+})
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
   vi.spyOn(HTMLMediaElement.prototype, 'canPlayType').mockImplementation((type) =>
     type.includes('mpegurl') ? 'maybe' : '',
   )
-  const qualities = [
-    { height: 480, bitrate: 1_500_000 },
-    { height: 360, bitrate: 700_000 },
-  ]
-  server.use(
-    withCache({}),
-    answer('GET /api/files/{id}/playback-plan', ({ query }) => {
-      const quality = query.get('quality')
-      return aPlan([quality ? `picture ${quality}-stereo0` : 'direct'], { qualities })
-    }),
-  )
+  server.use(withCache({}), withQualities)
 })
 
 afterEach(() => {
@@ -182,6 +180,14 @@ test('a version that the person has chosen is converted, and not replaced', asyn
   const { media, runs } = await watch()
   await runs(6, 2 / 3)
   await gets(media, '/1/converted/480-stereo0/')
+})
+
+test('a converter that comes after the start of the film is used', async () => {
+  server.use(answer('GET /api/files/{id}/playback-plan', aPlan(['direct'])))
+  const { media, runs } = await watch()
+  server.use(withQualities)
+  await runs(6, 2 / 3)
+  await gets(media, '/480-stereo0/')
 })
 
 test('a film keeps its version while its subtitles have a delay', async () => {

@@ -48,7 +48,9 @@ class Automatic {
   private readonly failed: Rung[] = []
   /** What had arrived a second ago. `from` changes with each load and seek. */
   private last?: { from: number; bits: number; seconds: number }
+  /** The seconds in which the film has played well, and those in which it was too slow and had no quality to take. */
   private played = 0
+  private slow = 0
   /** A step or a check is under way. */
   private busy = false
 
@@ -164,6 +166,9 @@ class Automatic {
       if (!state.waiting && ++this.played % CHECK_EVERY === 0) await this.check()
     } else if (loaded.engine.segments || nodesAreAhead(loaded.film.keyframes, state, rate)) {
       rememberRate((this.line = rate))
+      // A converter may have come since the film began.
+      const lacksQualities = !player.film.get().plan?.qualities.length
+      if (lacksQualities && this.slow++ % CHECK_EVERY === 0) await loaded.film.ladder.wish({})
       await this.fit()
     } else if (state.supply && isLineTooSlow(state.supply, state)) await this.relieveTelegram()
   }
