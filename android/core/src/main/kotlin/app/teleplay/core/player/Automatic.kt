@@ -52,13 +52,20 @@ internal val Playback.watchesLine: Boolean get() = playing && (isSteppedDown || 
 
 private val Playback.nodeHasNextBytes: Boolean get() = isCached(bufferedMs, bufferedMs + NEXT_BYTES_MS)
 
+/** Another version may lack the subtitles inside this one, or need another delay. */
+private val Playback.needsOwnVersion: Boolean
+    get() {
+        val showsOwnSubtitles = ladder.plan?.run { (ladder.subtitle ?: chosenSubtitle) in subtitles.indices } == true
+        return versionIsChosen || (smaller == null && (showsOwnSubtitles || subtitleDelayMs != 0))
+    }
+
 /** Compares the ways to play a film, at the speed that the user has chosen. */
 private class Options(private val state: AppState, val playback: Playback, val automatic: Automatic) {
     private val speed = state.history.choiceFor(playback.file).speed.toDouble()
     private val ladder = playback.ladder
     private val source = asItIs(playback.source)
     private val qualities = ladder.plan?.qualities.orEmpty().map { Option(source.file, it.height, it.bitrate * speed) }
-    private val smaller = state.playableVersions.filter { it.smaller && !playback.versionIsChosen && it.file.id !in automatic.failedVersions }
+    private val smaller = state.playableVersions.filter { it.smaller && !playback.needsOwnVersion && it.file.id !in automatic.failedVersions }
 
     /** The original, its smaller versions and the converted qualities, in the order in which they are preferred. */
     private val all = listOf(asItIs(playback.file)) + smaller.map { asItIs(it.file) }.sortedByDescending { it.bitrate } +
@@ -132,7 +139,8 @@ internal fun lineMeasured(state: AppState, playback: Playback, rate: Long): Step
     val slow = rate < TOO_SLOW * options.bitrate
     val count = if (slow && playback.isBufferLow && playback.nodeHasNextBytes) options.automatic.slowMeasurements + 1 else 0
     val lower = options.lowerOn(rate)?.takeIf { count >= SLOW_MEASUREMENTS }
-    if (lower != null) return options.stepDown(state.remembering(rate), lower)
+    // A converted picture may also have waited for ffmpeg, which says nothing about the next film.
+    if (lower != null) return options.stepDown(if (playback.ladder.step?.convertsPicture == true) state else state.remembering(rate), lower)
     return state.withPlayback(playback.copy(automatic = options.automatic.copy(looksSlow = slow, slowMeasurements = count))).step()
 }
 

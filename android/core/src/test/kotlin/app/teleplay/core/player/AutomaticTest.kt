@@ -3,6 +3,7 @@ package app.teleplay.core.player
 import app.teleplay.core.api.FileVersion
 import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlanStep
+import app.teleplay.core.api.PlanTrack
 import app.teleplay.core.api.Quality
 import app.teleplay.core.api.json
 import app.teleplay.core.screen.QualityDialog
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestFactory
 
 /** File 1 has 3.2 Mbit/s, and its smaller versions 2 and 3 have 2 and 1.2. Rates are in kbit/s. */
-private class Evening(private val hasVersions: Boolean = false, private val converts: Boolean = true) {
+private class Evening(private val hasVersions: Boolean = false, private val converts: Boolean = true, private val hasSubtitles: Boolean = false) {
     val driver = Driver()
     private val smaller = listOf(3 to 900, 2 to 1_500).map { (id, mb) -> FileVersion(film(id).copy(fileSize = mb * 1_000_000L), smaller = true) }
     private var answered = 0
@@ -40,7 +41,9 @@ private class Evening(private val hasVersions: Boolean = false, private val conv
 
     private fun plan(height: Int?): Plan {
         val step = if (height == null) PlanStep("direct") else PlanStep("picture", version = "$height")
-        return Plan(listOf(step), qualities = if (converts) listOf(Quality(720, 4_000_000), Quality(480, 1_500_000), Quality(360, 700_000)) else emptyList())
+        val qualities = if (converts) listOf(Quality(720, 4_000_000), Quality(480, 1_500_000), Quality(360, 700_000)) else emptyList()
+        val plan = Plan(listOf(step), qualities = qualities)
+        return if (hasSubtitles) plan.copy(subtitles = listOf(PlanTrack("subrip", "text")), chosenSubtitle = 0) else plan
     }
 
     fun play(versionIsChosen: Boolean = false) =
@@ -112,6 +115,18 @@ class AutomaticTest {
             evening.driver.wait(6 * 3_600_000L + 1)
             assertEquals("1 direct", evening.play().playing)
         }
+    }
+
+    @Test
+    fun `a film keeps its version while it shows its own subtitles, or has a delay`() {
+        assertEquals("1 480", Evening(hasVersions = true, hasSubtitles = true).play().line(2_000).playing)
+        assertEquals("1 480", Evening(hasVersions = true).play().send(PlayerEvent.DelaySubtitles(500)).line(2_000).playing)
+    }
+
+    @Test
+    fun `the rate of a converted picture is not remembered`() {
+        val evening = Evening().play().line(2_000).line(1_000)
+        assertEquals("1 360" to 2_000_000L, evening.playing to evening.driver.state.preferences.slowLine?.rate)
     }
 
     @Test
