@@ -114,8 +114,9 @@ test('Chromium 77 with a remote control: log in, find a film and play it', async
     await hasFocus('Play')
     const { time } = await video()
     await tv.press('ArrowRight', 'ArrowRight')
-    await expect.poll(async () => (await video()).time).toBeGreaterThan(time + 9)
-    await expect.poll(async () => (await newestFile()).last_pos).toBeGreaterThan(9)
+    // Each skip of 5 s may land on a keyframe a second earlier.
+    await expect.poll(async () => (await video()).time).toBeGreaterThan(time + 7)
+    await expect.poll(async () => (await newestFile()).last_pos).toBeGreaterThan(7)
     await picture('player')
   })
 

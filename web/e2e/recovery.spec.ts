@@ -83,6 +83,7 @@ test('the login ends before a seek: the film plays on, from there @long', async 
   await logIn(first)
   const film = (await first.getByRole('link', { name: title }).getAttribute('href')) ?? ''
   const page = await context.newPage()
+  await seeksExactly(page)
   // A look of the test at the page counts as a touch of it: none before the film has started.
   const started = page.waitForResponse(/\/api\/stream\//)
   await page.goto(demo.ready.url + film, { waitUntil: 'commit' })

@@ -6,7 +6,7 @@ import { Films } from './demo'
 import { film, sentFile } from './household'
 import { Media } from './media'
 import { HAS_OLD_BROWSER, OldBrowser } from './old-browser'
-import { plays, video } from './screen'
+import { plays, seeksExactly, video } from './screen'
 import { exploreArrows, focusFault, TELEVISION, WELL } from './television'
 import { fillForTour, type TourLibrary } from './tour/library'
 import { Words } from './tour/words'
@@ -173,10 +173,11 @@ async function playAndSeek(tv: Remote, { hasIntro = false } = {}) {
   await expect.poll(state, OFTEN).toMatchObject({ plays: false })
   const start = await time()
   await tv.press('ArrowRight', 'ArrowRight')
-  await expect.poll(time, OFTEN).toBeGreaterThan(start + 9)
+  // Each skip of 5 s may land on a keyframe a second earlier.
+  await expect.poll(time, OFTEN).toBeGreaterThan(start + 7)
   const later = await time()
   await tv.press('ArrowLeft')
-  await expect.poll(time, OFTEN).toBeLessThan(later - 4)
+  await expect.poll(time, OFTEN).toBeLessThan(later - 3)
 }
 
 const remoteOf = (page: Page): Remote => ({
@@ -262,6 +263,7 @@ test('menus and photos are mirrored, but not titles, progress and the timeline',
   const words = Words.of('ar')
   const named = (role: 'menuitem' | 'button' | 'slider', english: string) =>
     page.getByRole(role, { name: words.pattern(english) })
+  await seeksExactly(page)
   await (await home().member()).open(page, '/films')
   const title = page.locator('[data-card]', { hasText: 'Salt Road' })
   await expect(title).toHaveCSS('direction', 'ltr')

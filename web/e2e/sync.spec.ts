@@ -87,8 +87,7 @@ for (const [step, picture] of [
     await page.evaluate(nextFlash)
     const worst = { sound: 0, subtitle: 0 }
     for (let n = 1; n <= 20; n++) {
-      const place = (n * 2753) % (SECONDS - 60)
-      await page.evaluate(seekTo, place)
+      const place = await page.evaluate(seekTo, (n * 2753) % (SECONDS - 60))
       await expect
         .poll(() => film.evaluate((one: HTMLVideoElement) => !one.seeking && one.currentTime))
         .toBeCloseTo(place, -1)

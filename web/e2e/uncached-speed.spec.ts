@@ -83,7 +83,7 @@ type Film = Awaited<ReturnType<typeof sendFilms>>[number]
 /** Returns the ms from the press to the picture, and closes the page. */
 async function play(target: Locator, film: Film): Promise<number> {
   const page = target.page()
-  const ms = await pressToPicture(page, () => target.click(), film.from - 1)
+  const ms = await pressToPicture(page, () => target.click(), film.from - 10)
   const time = await page.locator('video').evaluate((one: HTMLVideoElement) => one.currentTime)
   expect(Math.abs(time - film.from), 'seconds from the expected start').toBeLessThan(10)
   await page.goBack() // that ends a conversion
