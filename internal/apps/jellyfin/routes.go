@@ -17,8 +17,8 @@ type sent struct{}
 // handler reads the parameter user: only the token identifies the viewer.
 func (s *server) routes() (all []api.Mount) {
 	add := func(m api.Mount, methods, paths string) {
-		for method := range strings.FieldsSeq(methods) {
-			for path := range strings.FieldsSeq(paths) {
+		for _, method := range strings.Fields(methods) { // FieldsSeq, inlined for each route, can take the compiler minutes
+			for _, path := range strings.Fields(paths) {
 				m.Method, m.Path = method, path
 				all = append(all, m)
 			}
