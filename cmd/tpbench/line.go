@@ -15,7 +15,8 @@ import (
 )
 
 // lineCommand is the benchmark of the web app behind a household's line, with real TCP. Each case has its own bottleneck, fake
-// Telegram and nodes, so cases can run side by side. Only the traffic to Telegram crosses the bottleneck, or that of a viewer who is away.
+// Telegram and nodes, so cases can run side by side. The bottleneck lies between the nodes and Telegram,
+// except in the case away, where it lies between the node and the viewer.
 type lineCommand struct {
 	nodeBenchmark
 	Only     []string `help:"Run only these cases, with their baselines. An unknown name lists all." placeholder:"CASE"`
