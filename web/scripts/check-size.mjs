@@ -35,7 +35,7 @@ const sizes = [
   ['the entry', kB(entry), 150, 'kB'],
   ['scripts of the entry that the page does not list', addedBy('main-').length, 0, 'files'],
   ['the first view of the library', kB([...entry, ...addedBy('library-screens')]), 270, 'kB'],
-  ['the player', kB(player), 55, 'kB'],
+  ['the player', kB(player), 54, 'kB'],
   [
     'hls.js, for converted films',
     kB(addedBy('hls').filter((name) => !player.includes(name))),

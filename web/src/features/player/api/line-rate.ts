@@ -6,7 +6,7 @@ import { prefer, preferences } from '@/lib/preferences'
 /** In ms. */
 const REMEMBERED_FOR = 6 * 3_600_000
 
-/** Returns the rate that has lately been too low for a film; Infinity = none has. */
+/** Returns the rate of this line if it was too slow for a film in the last hours, and otherwise Infinity. */
 export function rememberedRate(): number {
   const { rate = Infinity, node, at = 0 } = preferences.get().slowLine ?? {}
   return node === nodes.here && Math.abs(Date.now() - at) < REMEMBERED_FOR ? rate : Infinity

@@ -35,7 +35,8 @@ export function isAtHome(
 ): boolean {
   if (supply === undefined) return false
   const byte = (time: number) => byteOf(keyframes, time, duration, supply.size)
-  const [first, last] = [keyframes.offsets[before(keyframes, from)] ?? byte(from), byte(to)]
+  const first = keyframes.offsets[before(keyframes, from)] ?? byte(from)
+  const last = byte(to)
   return supply.ranges.some(({ start, end }) => start <= first && last <= end)
 }
 

@@ -89,7 +89,8 @@ class Automatic {
   }
 
   private get isOn(): boolean {
-    return preferences.get().quality === undefined && this.loaded?.film?.ladder.isForced === false
+    const ladder = this.loaded?.film?.ladder
+    return preferences.get().quality === undefined && ladder !== undefined && !ladder.forced
   }
 
   private get files(): MediaFile[] {

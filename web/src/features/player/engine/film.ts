@@ -175,7 +175,8 @@ export class Film {
   }
 
   private async adapt(): Promise<void> {
-    await Promise.all([this.known, new Promise<void>((resolve) => (this.onBegin = resolve))])
+    await new Promise<void>((resolve) => (this.onBegin = resolve))
+    await this.known
     if (!this.ended.signal.aborted) await (await import('./automatic')).adapt(this)
   }
 

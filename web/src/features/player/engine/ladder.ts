@@ -36,11 +36,12 @@ const heightOf = (quality: Preferences['quality']) => (quality === 'original' ? 
 export class Ladder {
   /** The first plan; undefined = it could not be read. */
   readonly planned: Promise<Plan | undefined>
+  /** The kind of step that the person has forced. */
+  forced?: Method
 
   private wishes: Wish = { quality: heightOf(preferences.get().quality) }
   private plan?: Plan
   private faults = [...remembered.faults]
-  private forced?: Method
   private asking?: AbortController
 
   constructor(
@@ -73,10 +74,6 @@ export class Ladder {
   chooseQuality(quality: Preferences['quality']): void {
     prefer({ quality })
     void this.wish({ quality: heightOf(quality) })
-  }
-
-  get isForced(): boolean {
-    return this.forced !== undefined
   }
 
   /** Takes the first step of a kind, also if it has failed, until the next wish. */

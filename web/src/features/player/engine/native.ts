@@ -1,7 +1,7 @@
 import { hlsPlayer } from '@/lib/abilities'
-import { noTelegram, unreachable } from '@/lib/api-error'
+import { unreachable } from '@/lib/api-error'
 import { serverNow } from '@/lib/clock'
-import { probe, read } from '@/lib/http'
+import { read } from '@/lib/http'
 import type { MediaFile } from '@/lib/media-file'
 import { nodes } from '@/lib/nodes'
 import { pause } from '@/lib/pause'
@@ -10,6 +10,7 @@ import { search } from '@/lib/request'
 import { shownViewer } from '@/lib/viewer'
 import { reportActivity } from '../api/activity'
 import { Converted } from '../api/converted'
+import { probeFile } from '../api/probe-file'
 import { saveProgress } from '../api/save-progress'
 import { SupplyWatch } from '../api/supply'
 import { keepTicket } from '../api/ticket'
@@ -18,7 +19,6 @@ import { resumePoint } from '../core/keyframes'
 import { causeOfChange, offsetOf } from '../core/ladder'
 import { type Act, DECODE, type Playback, type PlaybackEvent, step } from '../core/playback'
 import { Reporter } from '../core/reporter'
-import { isCutOff, missingByte, uncachedByte } from '../core/supply'
 import type { Verdict } from '../core/verdict'
 import { hasAirPlay } from './elements'
 import type { Film } from './film'
@@ -41,9 +41,6 @@ export interface Engine {
   /** Ends it and empties the element, which would go on reading if it were only forgotten. */
   leave: () => void
 }
-
-/** In ms: the time for a byte from a server that has not even said what it has of the file. */
-const SILENT_WITHIN = 12_000
 
 /** In ms: a film resumes at its exact place if the node does not name the keyframes within this time. */
 const KEYFRAMES_WITHIN = 300
@@ -243,14 +240,10 @@ export function playNative(
     if (!asked.signal.aborted) send({ type: 'answered', failure })
   }
 
-  /** Throws why the server cannot send the film. A byte from its cache would prove too little. */
+  /** Throws why the server cannot send the film. */
   async function check(asked: AbortSignal) {
     const supply = await supplyWatch.read()
-    if (isCutOff(supply)) throw noTelegram()
-    const known = supply ?? { size: file.file_size, ranges: [] }
-    // Nobody knows which bytes an element has lacked when it refuses a file.
-    const byte = state.unreadable ? uncachedByte(known, Math.random()) : missingByte(known, state)
-    await probe(filePath(), asked, byte, supply ? undefined : SILENT_WITHIN)
+    await probeFile(filePath(), file.file_size, supply, state, asked)
     // Safari does not tell why it gets no playlist.
     if (loaded?.version && !library) await read(converted.start(loaded.version, state.time), asked)
   }
@@ -344,8 +337,8 @@ export function playNative(
       const answers = Promise.all([keyframes, supplyWatch.read()])
       await Promise.race([answers, pause(KEYFRAMES_WITHIN, signal)]).catch(() => undefined)
       const time = resumePoint(film.keyframes, state)
-      if (state.time === start.time && time < state.time)
-        show((state = { ...state, time, from: time }))
+      // A seek in the meantime stays exact.
+      if (state.time === start.time) show((state = { ...state, time, from: time }))
     }
     // With AirPlay the television requests the film, and it has no cookies. Songs go to it from this device.
     if (hasAirPlay() && film) await kept

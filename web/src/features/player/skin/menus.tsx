@@ -15,7 +15,7 @@ import { toast, toastError } from '@/components/ui/toast'
 import { chapterAt } from '@/lib/chapters'
 import { download, saveFrom } from '@/lib/download'
 import { formatTime } from '@/lib/format'
-import { preferences } from '@/lib/preferences'
+import { type Preferences, preferences } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { externalTexts, keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
 import type { Command } from '../core/keymap'
@@ -38,7 +38,13 @@ export function FilmMenus({
   )
   const playing = useStore(player.current)?.file.id
   const { time } = useStore(player.state)
-  const isAutomatic = useStore(preferences).quality === undefined
+  // A chosen height that this film does not offer plays as the original.
+  const chosen = useStore(preferences).quality && (quality ?? 'original')
+  const qualityItem = (label: string, value?: Preferences['quality']) => ({
+    label,
+    checked: value === chosen,
+    onSelect: () => film.ladder.chooseQuality(value),
+  })
   const chapters = tracks?.chapters ?? []
   const chapter = chapterAt(chapters, time)
   return (
@@ -91,17 +97,12 @@ export function FilmMenus({
         <Menu
           label={playerTexts.quality}
           items={[
-            { label: playerTexts.automatic, height: undefined },
-            { label: playerTexts.original, height: 'original' as const },
-            ...plan.qualities.map(({ height, bitrate }) => ({
-              label: playerTexts.qualityOf(height, bitrate),
-              height,
-            })),
-          ].map(({ label, height }) => ({
-            label,
-            checked: height === (isAutomatic ? undefined : (quality ?? 'original')),
-            onSelect: () => film.ladder.chooseQuality(height),
-          }))}
+            qualityItem(playerTexts.automatic),
+            qualityItem(playerTexts.original, 'original'),
+            ...plan.qualities.map(({ height, bitrate }) =>
+              qualityItem(playerTexts.qualityOf(height, bitrate), height),
+            ),
+          ]}
         >
           <SlidersHorizontal size={21} />
         </Menu>
