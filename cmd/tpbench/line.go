@@ -22,7 +22,7 @@ type lineCommand struct {
 	Only     []string `help:"Run only these cases, with their baselines. An unknown name lists all." placeholder:"CASE"`
 	Line     []line   `default:"8mbit/250ms,20mbit/60ms" help:"The lines: the downlink's rate and the round trip."`
 	Seeks    int      `default:"5" help:"The number of timed seeks or starts in a case. The case stalls has twice as many."`
-	Timed    int      `default:"3" help:"How many cases that time seeks run at once."`
+	Timed    int      `default:"2" help:"How many cases that time seeks run at once."`
 	Untimed  int      `default:"8" help:"How many of the other cases run at once."`
 	Logs     string   `help:"Write the log of each case's nodes into this directory." placeholder:"DIR" type:"path"`
 	Chart    string   `help:"Also draw the seeks into this file, as SVG." placeholder:"FILE" type:"path"`
@@ -121,7 +121,7 @@ func (c *lineCommand) measure(ctx context.Context, homes []*lineHome) (*report, 
 	for _, h := range homes {
 		h.browser = browser
 	}
-	failed := runHomes(ctx, homes, true, c.Timed) + runHomes(ctx, homes, false, c.Untimed)
+	failed := runHomes(ctx, homes, alone, 1) + runHomes(ctx, homes, fewOthers, c.Timed) + runHomes(ctx, homes, manyOthers, c.Untimed)
 	for _, h := range homes {
 		h.compare(homes)
 		run.Measurements, run.LimitChecks = append(run.Measurements, h.Measurements...), append(run.LimitChecks, h.LimitChecks...)
@@ -133,13 +133,13 @@ func (c *lineCommand) measure(ctx context.Context, homes []*lineHome) (*report, 
 	return run.report, cmp.Or(ctx.Err(), err)
 }
 
-// runHomes runs the timed cases or the others, some at once, and returns how many have failed. It prints each one's first figure.
-func runHomes(ctx context.Context, homes []*lineHome, timed bool, atOnce int) int64 {
+// runHomes runs the cases of one kind, some at once, and returns how many have failed. It prints each one's first figure.
+func runHomes(ctx context.Context, homes []*lineHome, kind company, atOnce int) int64 {
 	var g errgroup.Group
 	var failed atomic.Int64
 	g.SetLimit(atOnce)
 	for _, h := range homes {
-		if h.timed != timed || ctx.Err() != nil {
+		if h.company != kind || ctx.Err() != nil {
 			continue
 		}
 		g.Go(func() error {
@@ -150,8 +150,8 @@ func runHomes(ctx context.Context, homes []*lineHome, timed bool, atOnce int) in
 				return nil
 			}
 			m := h.Measurements[0]
-			fmt.Fprintf(os.Stderr, "%s on %v: %v %s (the case took %.0f s; its packets were %.1f ms late)\n",
-				m.Name, h.line, m.P50, m.Unit, time.Since(began).Seconds(), ms(h.meanLateness()))
+			fmt.Fprintf(os.Stderr, "%s on %v: %v %s, %s (the case took %.0f s; its packets were %.1f ms late)\n",
+				m.Name, h.line, m.P50, m.Unit, m.Notes, time.Since(began).Seconds(), ms(h.meanLateness()))
 			return nil
 		})
 	}

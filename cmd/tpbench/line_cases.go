@@ -20,7 +20,7 @@ type lineCase struct {
 	name           string
 	nodes, helpers int
 	measure        lineStep
-	timed          bool   // true = it times seeks, so it needs a machine that is not busy
+	company        company
 	released       bool   // true = the nodes run the last release
 	ffmpeg         bool   // true = the nodes can convert
 	away           bool   // true = the bottleneck lies between the node and a viewer, and Telegram is fast
@@ -29,6 +29,15 @@ type lineCase struct {
 	baseline       string // the case with which it is compared
 	compared       []comparison
 }
+
+// company says how busy the machine may be while a case runs.
+type company int
+
+const (
+	manyOthers company = iota
+	fewOthers          // the case times seeks
+	alone              // the case times starts, which mostly wait for the browser's CPU
+)
 
 // comparison names a measurement of a case and of its baseline, and the limit for their medians.
 type comparison struct {
@@ -45,7 +54,7 @@ const (
 	stallTime  = "time in stalls"
 )
 
-// lineCases returns all cases, the longest of each kind first.
+// lineCases returns all cases, the longest of each kind first. The case away begins last, because its converter needs a core.
 func lineCases() []lineCase {
 	beside := func(traffic, measure lineStep) lineStep {
 		return func(h *lineHome, ctx context.Context) error { return h.beside(ctx, traffic, measure) }
@@ -55,7 +64,6 @@ func lineCases() []lineCase {
 	far, weak := line{8, 250 * time.Millisecond}, line{2, 250 * time.Millisecond}
 	starts, ofStarts := (*lineHome).startsFromPage, []comparison{{toStart, "line_start_of_web", false}, {toResume, "line_resume_of_web", false}}
 	return []lineCase{
-		{name: "away", nodes: 1, ffmpeg: true, away: true, only: weak, measure: (*lineHome).viewerAway},
 		{name: "recording", nodes: 1, ffmpeg: true, format: "recording.mp4", only: far, measure: (*lineHome).costOfRecordings},
 		{name: "recording-no-ffmpeg", nodes: 1, format: "recording.mp4", only: far, measure: (*lineHome).costOfRecordings},
 		{name: "stalls", nodes: 1, measure: (*lineHome).stallsAfterSeeks},
@@ -71,26 +79,27 @@ func lineCases() []lineCase {
 			return h.countingCalls(ctx, func() error { return h.useOfFreeLine(ctx, &h.down) })
 		})},
 		{name: "upload", nodes: 1, measure: beside(uploading, func(h *lineHome, ctx context.Context) error { return h.useOfFreeLine(ctx, &h.up) })},
+		{name: "away", nodes: 1, ffmpeg: true, away: true, only: weak, measure: (*lineHome).viewerAway},
 
-		{name: "start", nodes: 1, timed: true, only: far, measure: starts, baseline: "start-web", compared: ofStarts},
-		{name: "start-web", timed: true, only: far, measure: starts},
-		{name: "start-mp4", nodes: 1, timed: true, format: "film.mp4", only: far, measure: starts, baseline: "start-mp4-web", compared: ofStarts},
-		{name: "start-mp4-web", timed: true, format: "film.mp4", only: far, measure: starts},
-		{name: "skips", nodes: 1, timed: true, measure: farSeeks("skip", "line_busy_seek")},
-		{name: "second-node", nodes: 2, timed: true, measure: (*lineHome).secondViewer},
-		{name: "second-node-with-bot", nodes: 2, helpers: 1, timed: true, measure: (*lineHome).secondViewer},
-		{name: "second-viewer", nodes: 1, timed: true, measure: (*lineHome).secondViewer},
-		{name: "seek-upload", nodes: 1, timed: true, measure: beside(uploading, busy)},
-		{name: "seek-keep", nodes: 1, timed: true, measure: beside(keeping, busy)},
-		{name: "seek-scan", nodes: 1, timed: true, measure: beside((*lineHome).scanning, busy)},
-		{name: "seek", nodes: 1, timed: true, measure: farSeeks("seek", "line_seek"), baseline: "web",
+		{name: "start", nodes: 1, company: alone, only: far, measure: starts, baseline: "start-web", compared: ofStarts},
+		{name: "start-web", company: fewOthers, only: far, measure: starts},
+		{name: "start-mp4", nodes: 1, company: alone, format: "film.mp4", only: far, measure: starts, baseline: "start-mp4-web", compared: ofStarts},
+		{name: "start-mp4-web", company: fewOthers, format: "film.mp4", only: far, measure: starts},
+		{name: "skips", nodes: 1, company: fewOthers, measure: farSeeks("skip", "line_busy_seek")},
+		{name: "second-node", nodes: 2, company: fewOthers, measure: (*lineHome).secondViewer},
+		{name: "second-node-with-bot", nodes: 2, helpers: 1, company: fewOthers, measure: (*lineHome).secondViewer},
+		{name: "second-viewer", nodes: 1, company: fewOthers, measure: (*lineHome).secondViewer},
+		{name: "seek-upload", nodes: 1, company: fewOthers, measure: beside(uploading, busy)},
+		{name: "seek-keep", nodes: 1, company: fewOthers, measure: beside(keeping, busy)},
+		{name: "seek-scan", nodes: 1, company: fewOthers, measure: beside((*lineHome).scanning, busy)},
+		{name: "seek", nodes: 1, company: fewOthers, measure: farSeeks("seek", "line_seek"), baseline: "web",
 			compared: []comparison{{toPicture, "line_seek_of_web", false}}},
-		{name: "timeline", nodes: 1, timed: true, only: far, measure: farSeeks("timeline", ""), baseline: "web",
+		{name: "timeline", nodes: 1, company: fewOthers, only: far, measure: farSeeks("timeline", ""), baseline: "web",
 			compared: []comparison{{toPicture, "line_timeline_of_web", false}}},
-		{name: "web", timed: true, measure: farSeeks("seek", "")},
-		{name: "fast", nodes: 1, timed: true, only: fast, measure: farSeeks("seek", ""), baseline: "fast-released",
+		{name: "web", company: fewOthers, measure: farSeeks("seek", "")},
+		{name: "fast", nodes: 1, company: fewOthers, only: fast, measure: farSeeks("seek", ""), baseline: "fast-released",
 			compared: []comparison{{toPicture, "line_fast_seek", false}}},
-		{name: "fast-released", nodes: 1, timed: true, only: fast, released: true, measure: farSeeks("seek", "")},
+		{name: "fast-released", nodes: 1, company: fewOthers, only: fast, released: true, measure: farSeeks("seek", "")},
 	}
 }
 
