@@ -23,7 +23,7 @@ type lineCommand struct {
 	Line     []line   `default:"8mbit/250ms,20mbit/60ms" help:"The lines: the downlink's rate and the round trip."`
 	Seeks    int      `default:"5" help:"The number of timed seeks or starts in a case. The case stalls has twice as many."`
 	Timed    int      `default:"2" help:"How many cases that time seeks run at once."`
-	Untimed  int      `default:"8" help:"How many of the other cases run at once."`
+	Untimed  int      `default:"4" help:"How many of the other cases run at once."`
 	Logs     string   `help:"Write the log of each case's nodes into this directory." placeholder:"DIR" type:"path"`
 	Chart    string   `help:"Also draw the seeks into this file, as SVG." placeholder:"FILE" type:"path"`
 	Release  string   `default:"bin/teleplay-released" help:"The teleplay binary of the last release." placeholder:"FILE" type:"path"`

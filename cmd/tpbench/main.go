@@ -28,7 +28,7 @@ type commands struct {
 	CPU       cpuCommand       `cmd:"" name:"cpu" help:"Measures the CPU time and allocated memory for each byte that is downloaded from Telegram, on a network without delays."`
 	Trouble   troubleCommand   `cmd:"" help:"Measures the longest pause in a stream while Telegram's file references expire and Telegram tells a bot to wait."`
 	Proxy     proxyCommand     `cmd:"" help:"Compares a node with a plain proxy that has no cache: a first seek, the same seek again, and what three viewers of one film fetch."`
-	Line      lineCommand      `cmd:"" set:"limit=45m" help:"Measures the web app behind a household's line, with real TCP: starts, seeks, stalls, keeps, uploads and calls. Needs root."`
+	Line      lineCommand      `cmd:"" set:"limit=1h" help:"Measures the web app behind a household's line, with real TCP: starts, seeks, stalls, keeps, uploads and calls. Needs root."`
 	Storm     stormCommand     `cmd:"" help:"Measures a node with many viewers: seeks, uncached films that several viewers read at once, throughput from memory, and a restart."`
 	Memory    memoryCommand    `cmd:"" help:"Measures a node's memory while viewers pause or stop reading and while its cache is full, and when the node stops downloading after a viewer has left."`
 	Cluster   clusterCommand   `cmd:"" help:"Measures several nodes: what they fetch from Telegram, how fast they read from each other, and how much their caches hold together."`
