@@ -1364,6 +1364,7 @@ export interface Schemas {
     files: Array<Schemas['File']>
   }
   Track: {
+    purpose?: Schemas['TrackPurpose']
     /** Such as h264, hevc, aac, ac3 or dts. */
     codec: string
     /** A code such as de or pt-BR. */
@@ -1397,6 +1398,14 @@ export interface Schemas {
     /** If it is above 0, a client that cannot choose tracks adds `audio` to the URL of the direct step. */
     chosen_audio: number | null
     chosen_subtitle: number | null
+    /** Which tracks the profile has chosen for this film or its series. Absent = none. */
+    remembered?: Array<'audio' | 'subtitle'>
+    /** What the profile has set for this film's subtitles. Absent = none. */
+    delays?: Array<Schemas['SubtitleDelay']>
+    /** For subtitles without an entry in delays: what was set last for the same kind of subtitles in another episode. Players offer it, and do not apply it. Absent = none. */
+    offered_delays?: Array<Schemas['SubtitleDelay']>
+    /** true = this login may add a subtitle file to the film. Absent = false. */
+    can_add_subtitles?: boolean
     /** The id of the subtitle file beside the film that suits the languages of the user better than all tracks. */
     chosen_subtitle_file: number | null
     /** The converted qualities that need less bandwidth than the film, the best first. */
@@ -1434,6 +1443,7 @@ export interface Schemas {
     hdr: string | null
   }
   AudioTrack: {
+    purpose?: Schemas['TrackPurpose']
     codec: string
     /** A BCP 47 code. */
     language: string | null
@@ -1445,6 +1455,7 @@ export interface Schemas {
     external: boolean
   }
   SubtitleTrack: {
+    purpose?: Schemas['TrackPurpose']
     /** true: the track is a language of a VobSub file beside the film, which only a node can draw. Such tracks come last. */
     external: boolean
     codec: string
@@ -1560,14 +1571,30 @@ export interface Schemas {
     /** In years; null = the age of the work's rating counts again. */
     min_age: number | null
   }
+  /** What a track is for, by its flags, its language code or its title. narration describes the picture for blind people, and deaf is for people who hear badly. An ordinary track has no such field. */
+  TrackPurpose: 'commentary' | 'narration' | 'deaf'
+  /** How a profile shows one subtitle of one film. It names either subtitle or subtitle_file, and replaces the earlier one for that subtitle. */
+  SubtitleDelay: {
+    /** A track of the playback plan. */
+    subtitle?: number
+    /** A subtitle file of the film. */
+    subtitle_file?: number
+    /** Above 0, the subtitles come later. */
+    seconds: number
+    /** The header Subtitle-Timing of the subtitles for which the delay was set. Absent = they had none. A player applies the delay only to the same timing. */
+    timing?: string
+    /** true = the person wants the file's own times, from /api/subtitles/{id}. */
+    original?: boolean
+  }
   /** A field that is missing or null leaves its choice as it is. */
   ChooseTracks: {
+    delay?: Schemas['SubtitleDelay']
     /** Forget the earlier choices first. */
     forget?: boolean | null
     audio?: number | null
     /** A track inside the film; -1 = only forced subtitles. */
     subtitle?: number | null
-    /** A subtitle file of the episode. It goes before subtitle. */
+    /** A subtitle file of the film. It goes before subtitle. */
     subtitle_file?: number | null
   }
   PlaybackSettings: {
@@ -1584,6 +1611,10 @@ export interface Schemas {
     skip_intros?: boolean
   }
   SetLanguages: {
+    /** Prefer sound with narration for blind people. Missing = as before. */
+    narration?: boolean
+    /** Prefer subtitles for deaf people. Missing = as before. */
+    deaf_subtitles?: boolean
     /** Codes of BCP 47 or ISO 639-2, the best language first. */
     audio: Array<string>
     subtitles: Array<string>
@@ -1592,6 +1623,10 @@ export interface Schemas {
     default_subtitles?: boolean
   }
   Languages: {
+    /** See SetLanguages. Absent = false. */
+    narration?: boolean
+    /** See SetLanguages. Absent = false. */
+    deaf_subtitles?: boolean
     /** BCP 47 codes, the best language first. */
     audio: Array<string>
     subtitles: Array<string>
@@ -1605,6 +1640,7 @@ export interface Schemas {
     }>
   }
   Subtitle: {
+    purpose?: Schemas['TrackPurpose']
     id: number
     /** No two subtitles of a film have the same label. */
     label: string
@@ -1613,7 +1649,7 @@ export interface Schemas {
     /** In English; the label begins with it. Absent without a language. */
     language_name?: string
     forced: boolean
-    /** The path of the WebVTT. */
+    /** The path of the WebVTT for this film, in which the times may be corrected. */
     url: string
   }
   Upload: {
@@ -2756,7 +2792,7 @@ export interface Operations {
     body: undefined
     answer: Schemas['Tracks']
   }
-  /** Remember tracks of an episode for its series. The user's playback plans then choose the same ones in all episodes. For other files, nothing is stored. */
+  /** Remember tracks for a film or for an episode's series, or a subtitle's delay. The profile's playback plans then have them on all devices. */
   'PATCH /api/files/{id}/tracks': {
     path: { id: number }
     query: undefined
@@ -2826,6 +2862,13 @@ export interface Operations {
     body: undefined
     answer: Array<Schemas['Subtitle']>
   }
+  /** Store a subtitle file beside a film, under the film's name and its language. It replaces nothing. */
+  'POST /api/files/{id}/subtitles': {
+    path: { id: number }
+    query: { name: string; language?: string }
+    body: undefined
+    answer: Schemas['Subtitle']
+  }
   /** Get some seconds of a subtitle track inside a film. Any node responds, also without ffmpeg. */
   'GET /api/files/{id}/subtitles/{track}': {
     path: { id: number; track: number }
@@ -2871,6 +2914,13 @@ export interface Operations {
   /** Get a subtitle file of at most 8 MiB (ASS and SSA: 64 MiB) as WebVTT, whichever format it has. UTF-32, and UTF-16 without a byte order mark, get 422. */
   'GET /api/subtitles/{id}': {
     path: { id: number }
+    query: { start?: number; styled?: '0' | '1' }
+    body: undefined
+    answer: undefined
+  }
+  /** Get a subtitle file as /api/subtitles/{id} does, but with times that fit a film. */
+  'GET /api/subtitles/{id}/for/{film}': {
+    path: { id: number; film: number }
     query: { start?: number; styled?: '0' | '1' }
     body: undefined
     answer: undefined
@@ -3652,6 +3702,13 @@ export interface Operations {
   /** Get a subtitle of a film behind a public link as WebVTT. */
   'GET /api/public/{token}/subtitles/{id}': {
     path: { token: string; id: number }
+    query: { ticket?: string; start?: number; styled?: '0' | '1' }
+    body: undefined
+    answer: undefined
+  }
+  /** Get a subtitle of a film behind a public link as WebVTT, with times that fit the film. */
+  'GET /api/public/{token}/subtitles/{id}/for/{film}': {
+    path: { token: string; id: number; film: number }
     query: { ticket?: string; start?: number; styled?: '0' | '1' }
     body: undefined
     answer: undefined
