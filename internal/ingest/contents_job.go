@@ -45,8 +45,8 @@ type Contents struct {
 type contentsResult struct {
 	Facts facts.Facts `json:"facts"`
 	Size  int64       `json:"size"` // of the file that was read. It changes when an imported file gets its details, or pieces are joined
-	// KnowsFragments is false in earlier results, whose facts lack Fragmented.
-	KnowsFragments bool `json:"knows_fragments"`
+	// Complete is false in earlier results, whose facts may lack Fragmented and the purposes of tracks.
+	Complete bool `json:"knows_purposes"`
 }
 
 func (c Contents) Job() Job {
@@ -88,7 +88,7 @@ func (c Contents) run(ctx context.Context, f teleplay.File) (string, error) {
 	case found.Facts.Container == "":
 		return "", ErrLimited
 	}
-	result, err := json.Marshal(contentsResult{Facts: found.Facts, Size: f.Size, KnowsFragments: true})
+	result, err := json.Marshal(contentsResult{Facts: found.Facts, Size: f.Size, Complete: true})
 	return string(result), err
 }
 
@@ -116,8 +116,9 @@ func (c Contents) StoredFacts(ctx context.Context, user int32, f teleplay.File) 
 	if _, err := c.read(ctx, user, f.ID, &result); err != nil || result.Size != f.Size {
 		return facts.Facts{}, err
 	}
-	result.Facts.MayBeFragmented = result.Facts.Container == "mp4" && !result.KnowsFragments
-	return result.Facts, nil
+	stored := result.Facts
+	stored.Incomplete = !result.Complete && (stored.Container == "mp4" || len(stored.Audio) > 1 || len(stored.Subtitles) > 0)
+	return stored, nil
 }
 
 // CompleteFacts reads the facts of a film again from its bytes r, while the user waits. It replaces the stored ones
@@ -131,7 +132,7 @@ func (c Contents) CompleteFacts(ctx context.Context, user int32, f teleplay.File
 	if err != nil || found.Streams == 0 {
 		return err
 	}
-	result, err := json.Marshal(contentsResult{Facts: found, Size: f.Size, KnowsFragments: true})
+	result, err := json.Marshal(contentsResult{Facts: found, Size: f.Size, Complete: true})
 	if err != nil {
 		return err
 	}

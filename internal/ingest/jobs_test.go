@@ -173,7 +173,7 @@ func TestOldContentsServeUntilTheFilmIsReadAgain(t *testing.T) {
 			c, _, err := contents.Stored(t.Context(), l.user, film.ID)
 			check(t, err)
 			f, err := contents.StoredFacts(t.Context(), l.user, film)
-			if err != nil || len(c.Tracks) != 1 || c.Tracks[0].Codec != codec || len(c.Chapters) != chapters || f.Container != container || f.MayBeFragmented {
+			if err != nil || len(c.Tracks) != 1 || c.Tracks[0].Codec != codec || len(c.Chapters) != chapters || f.Container != container || f.Incomplete {
 				t.Errorf("the film has the contents %+v and the facts %+v (%v)", c, f, err)
 			}
 		}
@@ -211,7 +211,7 @@ func TestFactsOfTheReleaseAreCompletedWithoutAScan(t *testing.T) {
 			f, err := contents.StoredFacts(t.Context(), l.user, film)
 			check(t, err)
 			old := c.tag == ""
-			if (failure != nil) != c.fails || f.Outdated() != old || f.MayBeFragmented != old || len(f.Video) != 1 || f.Video[0].Tag != c.tag {
+			if (failure != nil) != c.fails || f.Outdated() != old || f.Incomplete != old || len(f.Video) != 1 || f.Video[0].Tag != c.tag {
 				t.Errorf("%s gives the error %v and the stored facts %+v", c.name, failure, f)
 			}
 		}

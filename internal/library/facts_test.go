@@ -58,15 +58,15 @@ func TestOutdatedFactsServeUntilTheyAreCompleted(t *testing.T) {
 	})
 }
 
-func TestAFilmThatMayBeFragmentedIsReadOnce(t *testing.T) {
+func TestAFilmWithIncompleteFactsIsReadOnce(t *testing.T) {
 	o := newOwner(t)
-	stored, film := facts.Facts{Container: "mp4", Streams: 1, Video: []facts.Track{{Codec: "h264"}}, MayBeFragmented: true}, o.add(teleplay.File{})
+	stored, film := facts.Facts{Container: "mp4", Streams: 1, Video: []facts.Track{{Codec: "h264"}}, Incomplete: true}, o.add(teleplay.File{})
 	reads, streams := 0, library.NewStreams(nil, nil, nil)
 	streams.CutOff = func(teleplay.File) bool { return false }
 	lib := newLibrary(library.Options{Catalog: o.db, Streams: streams, Services: library.Services{
 		StoredFacts: func(context.Context, int32, teleplay.File) (facts.Facts, error) { return stored, nil },
 		CompleteFacts: func(context.Context, int32, teleplay.File, io.ReaderAt) error {
-			reads, stored.Fragmented, stored.MayBeFragmented = reads+1, true, false
+			reads, stored.Fragmented, stored.Incomplete = reads+1, true, false
 			return nil
 		},
 	}})

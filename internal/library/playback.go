@@ -50,7 +50,7 @@ func (l *Library) Plan(
 		}
 		return Playback{Plan: playback.SongPlan(f, client, converters), Facts: f, Wish: w}, nil
 	}
-	if f.Outdated() || f.MayBeFragmented { // only here, so that the positions of the tracks do not change while the film plays
+	if f.Outdated() || f.Incomplete { // only here, so that the positions of the tracks do not change while the film plays
 		f = l.completed(ctx, v, film, f)
 	}
 	languages, err := l.LanguagesFor(ctx, v, film)

@@ -19,6 +19,8 @@ type languagesJSON struct {
 	Subtitles []string              `json:"subtitles"`
 	Mode      playback.SubtitleMode `json:"subtitle_mode"`
 	Defaults  bool                  `json:"default_subtitles"`
+	Narration bool                  `json:"narration"`
+	Deaf      bool                  `json:"deaf_subtitles"`
 	Offered   []languageJSON        `json:"offered"`
 }
 
@@ -30,7 +32,7 @@ type languageJSON struct {
 func newLanguagesJSON(l playback.Languages) languagesJSON {
 	offered := slicesx.Map(l.Offered(), func(code string) languageJSON { return languageJSON{code, playback.LanguageName(code)} })
 	mode := cmp.Or(l.Mode, playback.OnlyForced) // older apps know only three modes
-	return languagesJSON{append([]string{}, l.Audio...), append([]string{}, l.Subtitles...), mode, l.Mode == playback.AsMarked, offered}
+	return languagesJSON{append([]string{}, l.Audio...), append([]string{}, l.Subtitles...), mode, l.Mode == playback.AsMarked, l.Narration, l.Deaf, offered}
 }
 
 // getLanguages handles GET /api/languages.
@@ -41,12 +43,18 @@ func (languageRoutes) getLanguages(ctx context.Context, q *request) error {
 
 // setLanguages handles PUT /api/languages.
 func (languageRoutes) setLanguages(ctx context.Context, q *request) error {
-	var in struct {
+	old, err := q.library().Languages(ctx, q.viewer)
+	if err != nil {
+		return err
+	}
+	in := struct {
 		Audio     []string              `json:"audio"`
 		Subtitles []string              `json:"subtitles"`
 		Mode      playback.SubtitleMode `json:"subtitle_mode"`
 		Defaults  bool                  `json:"default_subtitles"`
-	}
+		Narration bool                  `json:"narration"`
+		Deaf      bool                  `json:"deaf_subtitles"`
+	}{Narration: old.Narration, Deaf: old.Deaf}
 	if err := q.readBody(&in); err != nil {
 		return err
 	}
@@ -59,7 +67,7 @@ func (languageRoutes) setLanguages(ctx context.Context, q *request) error {
 		}
 		return clean
 	}
-	l := playback.Languages{Audio: list("audio", in.Audio), Subtitles: list("subtitles", in.Subtitles), Mode: in.Mode}
+	l := playback.Languages{Audio: list("audio", in.Audio), Subtitles: list("subtitles", in.Subtitles), Mode: in.Mode, Narration: in.Narration, Deaf: in.Deaf}
 	if !slices.Contains([]playback.SubtitleMode{playback.OnlyForced, playback.ForeignSound, playback.Always}, in.Mode) {
 		q.refuse(invalidField("subtitle_mode", "subtitle_mode must be one of forced, foreign, always"))
 	}

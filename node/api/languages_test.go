@@ -29,6 +29,11 @@ func TestEachPersonHasLanguages(t *testing.T) {
 	}
 	srv.WantFields(ada, "/api/languages", "audio.0 audio.1 "+fields, `"ja" "pt-BR" 2 1 "foreign" "af" "Afrikaans"`)
 	srv.WantFields(bob, "/api/languages", fields, `0 0 "forced" "sq" "Albanian"`)
+
+	for _, c := range [][2]string{{`,"narration":true,"deaf_subtitles":true`, "true true"}, {"", "true true"}, {`,"narration":false`, "false true"}} {
+		srv.WantStatus(200, put(`{"audio":[],"subtitles":[],"subtitle_mode":"forced"`+c[0]+`}`))
+		srv.WantFields(ada, "/api/languages", "narration deaf_subtitles", c[1])
+	}
 }
 
 func TestTracksAreRememberedForEachPersonAndSeries(t *testing.T) {

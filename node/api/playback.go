@@ -108,6 +108,7 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 			Language:     shapes.NullIfEmpty(playback.LanguageCode(t.Language)),
 			LanguageName: shapes.NullIfEmpty(playback.LanguageName(t.Language)),
 			Title:        shapes.NullIfEmpty(t.Title),
+			Purpose:      playback.PurposeOf(t),
 		}
 	}
 	f := p.Facts

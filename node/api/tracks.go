@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/teleplay/teleplay/internal/library"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/skips"
 	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
@@ -108,6 +110,8 @@ type trackJSON struct {
 	Language     *string `json:"language"`
 	LanguageName *string `json:"language_name"`
 	Title        *string `json:"title"`
+
+	Purpose facts.Purpose `json:"purpose,omitempty"`
 }
 
 type chapterJSON struct {
@@ -125,7 +129,8 @@ func (trackRoutes) listTracks(ctx context.Context, q *request, id int32) error {
 	out := tracksJSON{[]trackJSON{}, []trackJSON{}, []chapterJSON{}, append([]skips.Skip{}, skippable...)}
 	for _, t := range c.Tracks {
 		code, name := subtitle.Language(t.Language)
-		track := trackJSON{t.Codec, shapes.NullIfEmpty(code), shapes.NullIfEmpty(name), shapes.NullIfEmpty(t.Title)}
+		purpose := playback.PurposeOf(facts.Track{Language: t.Language, Title: t.Title, Purpose: t.Purpose})
+		track := trackJSON{t.Codec, shapes.NullIfEmpty(code), shapes.NullIfEmpty(name), shapes.NullIfEmpty(t.Title), purpose}
 		if t.Kind == teleplay.Video {
 			out.Video = append(out.Video, track)
 		} else {

@@ -21,17 +21,19 @@ func (l Languages) Of(ctx context.Context, user int32) (playback.Languages, erro
 
 func preferredLanguages(t *store.Tx, user int32) (found playback.Languages, err error) {
 	var audio, subtitles string
-	err = t.Row(`SELECT coalesce(l.audio, ''), coalesce(l.subtitles, ''), coalesce(l.subtitle_mode, '')
-		FROM users u LEFT JOIN languages l ON l.user_id = u.id WHERE u.id = $1`, user).Scan(&audio, &subtitles, &found.Mode)
+	err = t.Row(`SELECT coalesce(l.audio, ''), coalesce(l.subtitles, ''), coalesce(l.subtitle_mode, ''),
+		coalesce(l.narration, false), coalesce(l.deaf_subtitles, false)
+		FROM users u LEFT JOIN languages l ON l.user_id = u.id WHERE u.id = $1`, user).Scan(&audio, &subtitles, &found.Mode, &found.Narration, &found.Deaf)
 	found.Audio, found.Subtitles = strings.Fields(audio), strings.Fields(subtitles)
 	return found, err
 }
 
 // Set replaces the languages of a user. The codes must come from playback.CleanLanguages.
 func (l Languages) Set(ctx context.Context, user int32, to playback.Languages) error {
-	return store.Exec(ctx, l.DB, "set languages", `INSERT INTO languages (user_id, audio, subtitles, subtitle_mode) VALUES ($1, $2, $3, $4)
-		ON CONFLICT (user_id) DO UPDATE SET audio = excluded.audio, subtitles = excluded.subtitles, subtitle_mode = excluded.subtitle_mode`,
-		user, strings.Join(to.Audio, " "), strings.Join(to.Subtitles, " "), string(to.Mode))
+	return store.Exec(ctx, l.DB, "set languages", `INSERT INTO languages (user_id, audio, subtitles, subtitle_mode, narration, deaf_subtitles)
+		VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (user_id) DO UPDATE SET audio = excluded.audio, subtitles = excluded.subtitles,
+		subtitle_mode = excluded.subtitle_mode, narration = excluded.narration, deaf_subtitles = excluded.deaf_subtitles`,
+		user, strings.Join(to.Audio, " "), strings.Join(to.Subtitles, " "), string(to.Mode), to.Narration, to.Deaf)
 }
 
 // OfSeries returns what a user has chosen for a series, or the zero value.

@@ -131,7 +131,8 @@ func saveConfiguration(ctx context.Context, q *request) (any, error) {
 	}
 	err = r.library.SaveAppSetting(ctx, r.viewer, settingsOfUser, "", stored)
 	if err == nil && (!slices.Equal(audio, old.Audio) || !slices.Equal(subtitles, old.Subtitles) || mode != old.Mode) {
-		err = r.view.SetLanguages(ctx, playback.Languages{Audio: audio, Subtitles: subtitles, Mode: mode})
+		old.Audio, old.Subtitles, old.Mode = audio, subtitles, mode
+		err = r.view.SetLanguages(ctx, old)
 	}
 	if err == nil && library.CanChangeAutoplay(r.viewer) {
 		_, err = r.library.ChangePlaybackSettings(ctx, r.viewer, playback.SettingsChange{Autoplay: &c.EnableNextEpisodeAutoPlay})

@@ -123,11 +123,18 @@ func (m *mediaSource) chooseAudio(index int) {
 	}
 }
 
+var purposeNames = map[facts.Purpose]string{facts.Commentary: "Commentary", facts.Narration: "Audio Description", facts.Deaf: "Hearing Impaired"}
+
 func newStream(kind string, t facts.Track, details ...string) mediaStream {
 	out := mediaStream{Type: kind, Codec: device.Name(cmp.Or(t.PCM, t.Codec)), Title: t.Title, IsDefault: t.Default, IsForced: t.Forced}
 	out.Profile, out.CodecTag, out.BitRate = t.Profile, t.Tag, int32(min(t.Bitrate, math.MaxInt32))
 	out.Language = playback.ThreeLetters(t.Language)
 	words := append([]string{t.Title, playback.LanguageName(t.Language), strings.ToUpper(t.Codec)}, details...)
+	purpose := playback.PurposeOf(t)
+	if playback.PurposeOf(facts.Track{Title: t.Title}) != purpose { // the title does not say it
+		words = append(words, purposeNames[purpose])
+	}
+	out.IsHearingImpaired = purpose == facts.Deaf
 	out.DisplayTitle = strings.Join(slices.Compact(slices.DeleteFunc(words, func(w string) bool { return w == "" })), " - ")
 	return out
 }

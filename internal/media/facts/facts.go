@@ -15,8 +15,8 @@ type Facts struct {
 	Indexed   bool    `json:"indexed,omitempty"`  // whether Keyframes finds the keyframes
 	// Fragmented is true for an MP4 film whose beginning does not list its moofs. Players visit all of them before they start.
 	Fragmented bool `json:"fragmented,omitempty"`
-	// MayBeFragmented is true for an MP4 film whose facts were stored without a look at that.
-	MayBeFragmented bool `json:"-"`
+	// Incomplete is true for stored facts that may lack Fragmented or the Purpose of a track.
+	Incomplete bool `json:"-"`
 	// Streams is the number of all tracks, also of data and covers; 0 in Outdated facts. The files that are attached
 	// to a Matroska film do not count: they follow all tracks, and each would cost a download.
 	Streams int `json:"streams,omitempty"`
@@ -44,12 +44,13 @@ type Track struct {
 	//	video      h264 hevc av1 vp9 vp8 mpeg4 mpeg2 mpeg1 vc1 h263 mjpeg prores theora
 	//	audio      aac mp3 mp2 opus vorbis flac ac3 eac3 dts truehd pcm alac
 	//	subtitles  srt ass mov_text webvtt pgs vobsub dvbsub
-	Codec       string `json:"codec"`
-	CodecString string `json:"codec_string,omitempty"` // as in RFC 6381, such as "avc1.640028"
-	Language    string `json:"language,omitempty"`     // as the film has it, such as "ger" or "pt-BR"; see subtitle.Language
-	Title       string `json:"title,omitempty"`
-	Default     bool   `json:"default,omitempty"`
-	Forced      bool   `json:"forced,omitempty"`
+	Codec       string  `json:"codec"`
+	CodecString string  `json:"codec_string,omitempty"` // as in RFC 6381, such as "avc1.640028"
+	Language    string  `json:"language,omitempty"`     // as the film has it, such as "ger" or "pt-BR"; see subtitle.Language
+	Title       string  `json:"title,omitempty"`
+	Default     bool    `json:"default,omitempty"`
+	Forced      bool    `json:"forced,omitempty"`
+	Purpose     Purpose `json:"purpose,omitempty"` // by its flags only; see playback.PurposeOf
 
 	// File is the id of the file beside the film that has this track, and Number its number there; 0 = it is in the film.
 	File   int32 `json:"-"`
@@ -85,6 +86,28 @@ type Track struct {
 	// players show: 0 = wrong colours, 1 and 6 = HDR10, 2 = no HDR, 4 = HLG.
 	DolbyProfile int `json:"dolby_profile,omitempty"`
 	DolbyBase    int `json:"dolby_base,omitempty"`
+}
+
+// Purpose says what a track is for; "" = it is an ordinary one.
+type Purpose string
+
+const (
+	Commentary Purpose = "commentary"
+	Narration  Purpose = "narration" // it describes the picture for blind people
+	Deaf       Purpose = "deaf"      // for people who hear badly or not at all
+)
+
+// flaggedAs returns the purpose of a track with these flags. Broadcasts mark a narration as a commentary too.
+func flaggedAs(narration, commentary, deaf bool) Purpose {
+	switch {
+	case narration:
+		return Narration
+	case commentary:
+		return Commentary
+	case deaf:
+		return Deaf
+	}
+	return ""
 }
 
 // The values of Track.HDR. Dolby Vision that other players show as HDR10, HLG or without HDR counts as that.

@@ -62,8 +62,10 @@ type ffprobeStream struct {
 		OldBPS          number `json:"BPS-eng"`
 	}
 	Disposition struct {
-		Default, Forced int
-		Cover           int `json:"attached_pic"`
+		Default, Forced, Comment, Descriptions int
+		Blind                                  int `json:"visual_impaired"`
+		Deaf                                   int `json:"hearing_impaired"`
+		Cover                                  int `json:"attached_pic"`
 	}
 	SideData []struct {
 		Rotation      float64 // counterclockwise
@@ -132,6 +134,7 @@ func (s ffprobeStream) track() Track {
 		Title:    s.Tags.Title,
 		Default:  s.Disposition.Default != 0,
 		Forced:   s.Disposition.Forced != 0,
+		Purpose:  flaggedAs(s.Disposition.Blind+s.Disposition.Descriptions != 0, s.Disposition.Comment != 0, s.Disposition.Deaf != 0),
 	}
 	if s.Type != "subtitle" {
 		t.Profile, t.Bitrate = s.Profile, int64(cmp.Or(s.Bitrate, s.Tags.BPS, s.Tags.OldBPS).value())

@@ -35,6 +35,8 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 		many  = base + "-i DIR/text.srt -i DIR/chapters.txt -i DIR/cover.jpg -map_chapters 2 -map 0:v -map 0:a -map 0:a -map 1 -map 1 -map 3 -c copy " +
 			"-metadata:s:a:0 language=ger -metadata:s:a:1 language=jpn -disposition:a:0 0 -disposition:a:1 default -disposition:s:1 forced -disposition:v:1 attached_pic "
 		sounds   = base + "-map 0:v -map 0:a -map 0:a -map 0:a -map 0:a -map 0:a -c:v copy -strict -2 "
+		purposes = base + "-i DIR/text.srt -map 0:v -map 0:a -map 0:a -map 1 -c copy -disposition:a:0 comment " +
+			"-disposition:a:1 visual_impaired+descriptions -disposition:s hearing_impaired+captions "
 		surround = sounds + "-ac 6 -c:a:0 ac3 -c:a:1 eac3 -c:a:2 dca -c:a:3 libopus -c:a:4 flac "
 	)
 	ffmpeg := func(t *testing.T, name, args string) string {
@@ -56,6 +58,8 @@ func TestReadAgreesWithFFprobe(t *testing.T) {
 		{"a track of chapters.mov", many + "-c:s mov_text -movflags disable_chpl", 6, true, `{"start":2.5,"title":"Schluß"}`},
 		{"many tracks.mkv", strings.Replace(many, "-map 3 ", "",
 			1) + "-c:s:1 ass -metadata:s:a:1 title=Kommentar -attach DIR/cover.jpg -metadata:s:t mimetype=image/jpeg", 6, true, `"title":"Kommentar"`},
+		{"purposes.mp4", purposes + "-c:s mov_text", 6, true, `"purpose":"narration"`},
+		{"purposes.mkv", purposes + "-c:s srt", 6, true, `"purpose":"deaf"`},
 		{"sounds first.mov", base + "-map 0:a -map 0:a -map 0:v -c copy -timecode 01:00:00:00", 6, true, `"position":2,"tag":"avc1"`},
 		{"bit rates.mkv", base + "-map 0:a -map 0:v -c copy -metadata:s:a BPS-eng=60000 -metadata:s:v BPS=9000", 6, true, `"bitrate":60000}`},
 		{"references.mp4", sound + made + x264 + "-refs 9 -8x8dct 1 -level 5.1 -b:v 20k -c:a aac -aac_coder fast -profile:a aac_main",

@@ -15,6 +15,7 @@ import (
 const (
 	idTrackEntry, idTrackNumber, idTrackType, idCodec, idCodecConfig = 0xAE, 0xD7, 0x83, 0x86, 0x63A2
 	idName, idLanguage, idLanguageBCP47, idDefault, idForced         = 0x536E, 0x22B59C, 0x22B59D, 0x88, 0x55AA
+	idDeaf, idBlind, idDescriptions, idCommentary                    = 0x55AB, 0x55AC, 0x55AD, 0x55AF
 	idFrameDuration, idAddition, idAdditionType, idAdditionData      = 0x23E383, 0x41E4, 0x41E7, 0x41ED
 
 	idVideo, idWidth, idHeight, idShownWidth, idShownHeight, idShownUnit = 0xE0, 0xB0, 0xBA, 0x54B0, 0x54BA, 0x54B2
@@ -40,7 +41,9 @@ var oldAACObjects = map[string]int{"MAIN": 1, "LC": aacLC, "SSR": 3, "LTP": 4, "
 // track returns what the descriptions of all kinds of tracks have.
 func (m *matroska) track(entry container.Element) Track {
 	s := m.s
-	t := Track{Codec: codecName(m.text(entry, idCodec)), Title: m.text(entry, idName), Forced: s.Uint(s.Child(entry, idForced)) != 0}
+	has := func(flag uint64) bool { return s.Uint(s.Child(entry, flag)) != 0 }
+	t := Track{Codec: codecName(m.text(entry, idCodec)), Title: m.text(entry, idName), Forced: has(idForced)}
+	t.Purpose = flaggedAs(has(idBlind) || has(idDescriptions), has(idCommentary), has(idDeaf))
 	t.Position = slices.Index(m.streams, entry)
 	flag := s.Child(entry, idDefault)
 	t.Default = flag.ID == 0 || s.Uint(flag) != 0

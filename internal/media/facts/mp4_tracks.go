@@ -31,6 +31,13 @@ func (m *mp4) track(t *mp4Track) Track {
 	}
 	exact := s.Find(t.mdia, "elng")
 	track.Language = cmp.Or(s.Text(exact.Data+4, exact.End), track.Language)
+	for kind, box := range s.Boxes(s.Find(t.trak, "udta")) {
+		if kind == "kind" || kind == "tagc" { // the roles of DASH, and Apple's
+			has := func(role string) bool { return bytes.Contains(s.Content(box, 64), []byte(role)) }
+			purpose := flaggedAs(has("description") || has("describes-video"), has("commentary"), has("caption") || has("describes-music"))
+			track.Purpose, track.Forced = cmp.Or(track.Purpose, purpose), track.Forced || has("forced-subtitle")
+		}
+	}
 	return track
 }
 
@@ -128,10 +135,7 @@ func (m *mp4) sound(t *mp4Track) Track {
 
 func (m *mp4) subtitle(t *mp4Track) Track {
 	track := m.track(t)
-	track.Forced = t.codec == "tx3g" && m.s.Content(t.description, 12)[8]&0x80 != 0 // Apple's flag
-	for kind, box := range m.s.Boxes(m.s.Find(t.trak, "udta")) {
-		track.Forced = track.Forced || (kind == "kind" && bytes.Contains(m.s.Content(box, 64), []byte("forced-subtitle")))
-	}
+	track.Forced = track.Forced || (t.codec == "tx3g" && m.s.Content(t.description, 12)[8]&0x80 != 0) // Apple's flag
 	return track
 }
 

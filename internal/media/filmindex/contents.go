@@ -20,6 +20,7 @@ type Track struct {
 	Codec    string            // a name such as "h264" or "ac3", or else the film's own name for it
 	Language string            // as the film has it, such as "ger"; "" = unknown
 	Title    string
+	Purpose  facts.Purpose
 }
 
 // Chapter is a named part of a film.
@@ -41,10 +42,10 @@ func ReadContents(r io.ReaderAt, size int64) (Contents, error) {
 // ContentsOf returns the tracks and chapters among the facts of a film.
 func ContentsOf(f facts.Facts) (c Contents) {
 	for _, t := range f.Video {
-		c.Tracks = append(c.Tracks, Track{teleplay.Video, t.Codec, t.Language, t.Title})
+		c.Tracks = append(c.Tracks, Track{teleplay.Video, t.Codec, t.Language, t.Title, t.Purpose})
 	}
 	for _, t := range f.Audio {
-		c.Tracks = append(c.Tracks, Track{teleplay.Audio, t.Codec, t.Language, t.Title})
+		c.Tracks = append(c.Tracks, Track{teleplay.Audio, t.Codec, t.Language, t.Title, t.Purpose})
 	}
 	for _, chapter := range f.Chapters {
 		c.Chapters = append(c.Chapters, Chapter(chapter))

@@ -58,19 +58,31 @@ func chooseAudio(f facts.Facts, l Languages) (audio int) {
 	if slices.ContainsFunc(f.Audio, func(t facts.Track) bool { return t.Channels > 0 && t.File == 0 }) {
 		tracks = tracks.where(func(t facts.Track) bool { return t.Channels > 0 || t.File != 0 }) // a broadcast lists tracks that have no packets
 	}
-	if audio = tracks.named(l.Series.Audio); audio == None {
-		audio = tracks.where(func(t facts.Track) bool { return !isExtra(t) }).bestIn(l.Audio...)
+	if audio = tracks.named(l.Series.Audio); audio != None {
+		return audio
 	}
-	if audio == None {
+	if audio = tracks.madeFor("").bestIn(l.Audio...); audio == None {
 		audio = tracks.best()
 	}
+	if l.Narration && audio != None {
+		narrated, understood := tracks.madeFor(facts.Narration), append(slices.Clip(l.Audio), languageOf(f.Audio[audio]))
+		return firstFound(narrated.bestIn(understood...), narrated.where(func(t facts.Track) bool { return t.Language == "" }).best(), audio)
+	}
 	return audio
+}
+
+// firstFound returns the first of the numbers that is not None, or None.
+func firstFound(numbers ...int) int {
+	if i := slices.IndexFunc(numbers, func(n int) bool { return n != None }); i >= 0 {
+		return numbers[i]
+	}
+	return None
 }
 
 // ChooseSubtitle returns the number of the subtitle track that a person gets with an audio track, or None. files
 // describes the subtitle files beside the film; their numbers follow those of the film's tracks.
 func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track) int {
-	f.Audio, f.Subtitles = withLanguages(f.Audio), withLanguages(f.Subtitles)
+	f.Audio, f.Subtitles, files = withLanguages(f.Audio), withLanguages(f.Subtitles), withLanguages(files)
 	var tracks candidates
 	for n, t := range f.Subtitles {
 		if cost := slices.Index([]string{TextSubtitle, PGSSubtitle, PictureSubtitle}, SubtitleKind(f, t)); cost >= 0 {
@@ -85,6 +97,7 @@ func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track)
 	} else if l.Series.SubtitlesOff {
 		l.Mode = OnlyForced
 	}
+	tracks = tracks.where(isNoCommentary)
 	spoken, others := "", []string{} // the languages of the chosen audio track and of the other ones
 	for n, t := range f.Audio {
 		if n == audio {
@@ -95,22 +108,20 @@ func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track)
 	}
 	if l.Mode == Always || (l.Mode == ForeignSound && spoken != "" && !IsAmong(spoken, l.Subtitles...)) {
 		if n := tracks.bestFull(l); n != None {
-			return n
+			return tracks.suited(l, n)
 		}
 	}
 	if l.Mode == AsMarked {
 		usual := chooseAudio(f, Languages{})
 		isDub := audio != None && !IsAmong(spoken, f.Audio[usual].Language)
 		if n := tracks.marked(l, spoken, isDub); n != None {
-			return n
+			return tracks.suited(l, n)
 		}
 	}
 	forced := tracks.where(isForced)
-	if n := forced.bestIn(append([]string{spoken}, l.Subtitles...)...); n != None {
-		return n
-	}
 	// A forced track in the language of another audio track belongs to that track.
-	return forced.where(func(t facts.Track) bool { return !IsAmong(t.Language, others...) }).best()
+	unclaimed := forced.where(func(t facts.Track) bool { return !IsAmong(t.Language, others...) })
+	return firstFound(forced.bestIn(append([]string{spoken}, l.Subtitles...)...), unclaimed.best())
 }
 
 // candidate is a track that may be chosen.
@@ -135,12 +146,19 @@ func (c candidates) marked(l Languages, spoken string, isDub bool) int {
 	if len(defaults) == 0 || c.where(func(t facts.Track) bool { return t.Default && isForced(t) }).bestIn(spoken) != None {
 		return None
 	}
-	for _, n := range []int{defaults.bestIn(l.Subtitles...), full.bestIn(l.Subtitles...)} {
-		if n != None {
-			return n
-		}
+	return firstFound(defaults.bestIn(l.Subtitles...), full.bestIn(l.Subtitles...), defaults.best())
+}
+
+// suited returns the subtitles in the language of track n that are for deaf people or are not, as the person prefers, or else n.
+func (c candidates) suited(l Languages, n int) int {
+	chosen, wanted := c[slices.IndexFunc(c, func(one candidate) bool { return one.number == n })], facts.Purpose("")
+	if l.Deaf {
+		wanted = facts.Deaf
 	}
-	return defaults.best()
+	if chosen.Purpose == wanted {
+		return n
+	}
+	return firstFound(c.madeFor(wanted).where(func(t facts.Track) bool { return !isForced(t) && t.Language == chosen.Language }).best(), n)
 }
 
 // bestFull returns the best subtitles with all lines that a person may be able to read.
@@ -175,7 +193,7 @@ func (c candidates) best() int {
 	}
 	rank := func(one candidate) []int {
 		r := []int{0, one.cost, 1}
-		if isExtra(one.Track) {
+		if one.Purpose != "" {
 			r[0] = 1
 		}
 		if one.Default {

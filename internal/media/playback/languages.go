@@ -21,6 +21,7 @@ import (
 type Languages struct {
 	Audio, Subtitles []string
 	Mode             SubtitleMode
+	Narration, Deaf  bool         // the person prefers tracks with these purposes
 	Series           SeriesChoice // for an episode
 }
 

@@ -19,15 +19,16 @@ type SeriesChoice struct {
 
 // TrackName describes a track so that another episode's track can be recognized, whatever its number is.
 type TrackName struct {
-	Language string `json:"language"`
-	Title    string `json:"title"`
-	Forced   bool   `json:"forced"`
-	External bool   `json:"external,omitempty"`
+	Language string        `json:"language"`
+	Title    string        `json:"title"`
+	Forced   bool          `json:"forced"`
+	External bool          `json:"external,omitempty"`
+	Purpose  facts.Purpose `json:"purpose,omitempty"` // an earlier name lacks it
 }
 
 // NameOf returns the name of a track.
 func NameOf(t facts.Track) *TrackName {
-	return &TrackName{LanguageCode(t.Language), t.Title, isForced(t), t.File != 0}
+	return &TrackName{LanguageCode(t.Language), t.Title, isForced(t), t.File != 0, PurposeOf(t)}
 }
 
 // named returns the number of the track with this name, or else of the best similar track in its language, or None.
@@ -35,10 +36,14 @@ func (c candidates) named(name *TrackName) int {
 	if name == nil {
 		return None
 	}
-	inferred := *name
-	inferred.Language = languageOf(facts.Track{Language: name.Language, Title: name.Title})
-	if n := c.where(func(t facts.Track) bool { return *NameOf(t) == *name || *NameOf(t) == inferred }).best(); n != None {
+	full, track := *name, facts.Track{Language: name.Language, Title: name.Title, Purpose: name.Purpose}
+	full.Language, full.Purpose = languageOf(track), PurposeOf(track)
+	if n := c.where(func(t facts.Track) bool { return *NameOf(t) == *name || *NameOf(t) == full }).best(); n != None {
 		return n
 	}
-	return c.where(func(t facts.Track) bool { return isForced(t) == name.Forced }).bestIn(inferred.Language)
+	similar := c.where(func(t facts.Track) bool { return isForced(t) == name.Forced })
+	if n := similar.madeFor(full.Purpose).bestIn(full.Language); n != None {
+		return n
+	}
+	return similar.where(isNoCommentary).bestIn(full.Language)
 }

@@ -15,7 +15,6 @@ import (
 var (
 	forcedTitle = regexp.MustCompile(`(?i)\b(forced|signs|s ?[&+/] ?s|(sign|titles?)(\W+| and )songs?|songs?(\W+| and )(sign|titles?|only))\b`)
 	fullTitle   = regexp.MustCompile(`(?i)\b(no[nt]?[- ]forced|full|dialog(ue)?s?)\b`)
-	extraTitle  = regexp.MustCompile(`(?i)\b(commentary|commentaries|descriptive|description|sdh|cc)\b`)
 
 	// address matches the site or the channel that a title advertises.
 	address = regexp.MustCompile(`(?i)(\w+://|\bwww\d*\.|@)[\pL\pN_./+-]+|\bwww[ _][\pL\pN-]+[ _.][a-z]+|` +
@@ -40,9 +39,6 @@ func isForced(t facts.Track) bool {
 	return t.Forced || (forcedTitle.MatchString(title) && !fullTitle.MatchString(title))
 }
 
-// isExtra reports whether a track has a commentary, or descriptions for blind or deaf people.
-func isExtra(t facts.Track) bool { return extraTitle.MatchString(titleOf(t)) }
-
 // languageOf returns the code of a track's language tag, or else of the first language that its title names, or "".
 func languageOf(t facts.Track) string {
 	if code := LanguageCode(t.Language); code != "" {
@@ -66,11 +62,11 @@ func languageOf(t facts.Track) string {
 	return short
 }
 
-// withLanguages returns a copy of tracks in which each has the language from languageOf.
+// withLanguages returns a copy of tracks in which each has the language from languageOf, and the purpose from PurposeOf.
 func withLanguages(tracks []facts.Track) []facts.Track {
 	tracks = slices.Clone(tracks)
 	for i, t := range tracks {
-		tracks[i].Language = languageOf(t)
+		tracks[i].Language, tracks[i].Purpose = languageOf(t), PurposeOf(t)
 	}
 	return tracks
 }
