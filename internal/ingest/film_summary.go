@@ -36,6 +36,9 @@ func summarize(f facts.Facts) (s teleplay.FilmSummary) {
 	}
 	var languages []string
 	for _, t := range f.Audio {
+		if playback.PurposeOf(t) == facts.Commentary { // nobody watches the film in its language
+			continue
+		}
 		s.Channels = max(s.Channels, t.Channels)
 		if code := playback.LanguageCode(t.Language); code != "" && !slices.Contains(languages, code) && len(languages) < maxLanguages {
 			languages = append(languages, code)
