@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"sync"
 
+	"golang.org/x/sync/singleflight"
+
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/access/limits"
 	"github.com/teleplay/teleplay/internal/keep"
@@ -14,6 +16,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/playing"
 	"github.com/teleplay/teleplay/internal/media/seekable"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/recent"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -48,9 +51,13 @@ type Streams struct {
 	windows                   limits.Slots // the windows of subtitle tracks that are being read
 	chapters                  limits.Slots // the audio files whose chapters are being read
 	tracks                    recent.Map[trackKey, *embedded.Track]
-	probed                    recent.Map[seekable.Key, facts.Facts] // see Library.probed
-	uncompleted               recent.Map[seekable.Key, bool]        // see Library.completed
-	unreadSongs               recent.Map[seekable.Key, bool]        // see Library.SongFacts
+	indexes                   limits.Slots // the films whose filmTimes are being read
+	readingTimes              singleflight.Group
+	times                     recent.Map[seekable.Key, filmTimes]
+	timings                   recent.Map[[2]seekable.Key, subtitle.Timing] // by a subtitle file and a film
+	probed                    recent.Map[seekable.Key, facts.Facts]        // see Library.probed
+	uncompleted               recent.Map[seekable.Key, bool]               // see Library.completed
+	unreadSongs               recent.Map[seekable.Key, bool]               // see Library.SongFacts
 	beside                    recent.Map[BesideQuestion, playback.Beside]
 	copies                    *guestCopies
 }
@@ -71,6 +78,9 @@ func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker
 		windows:        make(limits.Slots, maxWindows),
 		chapters:       make(limits.Slots, maxChapterReads),
 		tracks:         recent.Map[trackKey, *embedded.Track]{Max: maxOpenTracks},
+		indexes:        make(limits.Slots, maxIndexReads),
+		times:          recent.Map[seekable.Key, filmTimes]{Max: maxTimedFilms},
+		timings:        recent.Map[[2]seekable.Key, subtitle.Timing]{Max: maxRemembered},
 		probed:         recent.Map[seekable.Key, facts.Facts]{Max: maxRemembered},
 		beside:         recent.Map[BesideQuestion, playback.Beside]{Max: maxRemembered},
 		copies:         newGuestCopies(),

@@ -4,11 +4,11 @@ import (
 	"bufio"
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/subtitle"
@@ -92,12 +92,25 @@ func (l *Library) subtitleFile(ctx context.Context, v access.Viewer, id int32) (
 	return teleplay.File{}, cmp.Or(err, teleplay.ErrNotFound)
 }
 
-// ErrLargeSubtitle is the error of WebVTT for a file above subtitle.SizeLimit.
+// ErrLargeSubtitle is the error of SubtitleText for a file above subtitle.SizeLimit.
 var ErrLargeSubtitle = teleplay.Fail(teleplay.ErrInvalid, "", "A subtitle file can have 8 MiB, or 64 MiB if it is ASS or SSA.")
 
-// WebVTT converts a subtitle file, for a player whose time 0 is at start in the film.
-func (s *Streams) WebVTT(ctx context.Context, f teleplay.File, start time.Duration) ([]byte, error) {
-	return s.convertSubtitles(ctx, f, func(text string) []byte { return subtitle.ToVTT(text, start) })
+// SubtitleText converts a file from SubtitleFile. Unless film is 0, it takes the frame rate and the Timing from that film, which
+// the viewer must see. It returns the Timing that it has applied.
+func (l *Library) SubtitleText(ctx context.Context, v access.Viewer, f teleplay.File, film int32, o subtitle.Options) ([]byte, subtitle.Timing, error) {
+	var times filmTimes
+	if film != 0 {
+		file, err := l.FileToSend(ctx, v, film)
+		if err != nil && !errors.Is(err, teleplay.ErrUnavailable) { // a film that cannot play still has subtitles
+			return nil, o.Timing, err
+		}
+		times = l.timesOf(ctx, v, file, alignmentWait)
+	}
+	body, err := l.o.Streams.convertSubtitles(ctx, f, func(text string) []byte {
+		o.FrameRate, o.Timing = times.frameRate, l.o.Streams.timingOf(f, text, times)
+		return subtitle.Convert(text, o)
+	})
+	return body, o.Timing, err
 }
 
 func (s *Streams) convertSubtitles(ctx context.Context, f teleplay.File, convert func(text string) []byte) ([]byte, error) {

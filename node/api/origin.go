@@ -114,7 +114,7 @@ func (o *origins) linkURL(token string) string { return o.shared().WebBase + "/a
 // exposedHeaders are the response headers that web pages of other nodes and of the configured
 // origins may read (CORS), in addition to those that browsers always let them read.
 const exposedHeaders = "Content-Range, Accept-Ranges, Content-Length, ETag, Retry-After, X-Request-Id, Converted-By, Stream-Start, Window-End, Held-For, " +
-	"Location, Tus-Resumable, Tus-Version, Tus-Extension, Tus-Max-Size, Upload-Expires, Upload-Length, Upload-Offset"
+	"Subtitle-Timing, Location, Tus-Resumable, Tus-Version, Tus-Extension, Tus-Max-Size, Upload-Expires, Upload-Length, Upload-Offset"
 
 // handleCORS allows web pages of the configured origins and of other nodes to read the response. It
 // returns true if it has already responded to the request, because that was a CORS preflight

@@ -4,9 +4,10 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"strconv"
+	"fmt"
 	"time"
 
+	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/library"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
@@ -38,10 +39,14 @@ type trackRoutes struct {
 // subtitlesOf returns the subtitles beside a film. Their URLs begin with base.
 func subtitlesOf(ctx context.Context, q *request, film teleplay.File, base string) ([]subtitleJSON, error) {
 	list, err := q.library().Subtitles(ctx, q.viewer, film)
+	if len(list) > 0 {
+		q.library().PrepareSubtitles(ctx, q.viewer, film)
+	}
 	out := []subtitleJSON{}
 	for _, s := range list {
 		_, language := subtitle.Language(s.Language)
-		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, base + "/subtitles/" + strconv.Itoa(int(s.ID)), language})
+		url := fmt.Sprintf("%s/subtitles/%d/for/%d", base, s.ID, film.ID)
+		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, url, language})
 	}
 	return out, err
 }
@@ -56,11 +61,15 @@ func (trackRoutes) listSubtitles(ctx context.Context, q *request, id int32) erro
 	return q.respond(200, out, err)
 }
 
-// serveSubtitle handles GET /api/subtitles/{id} and /api/public/{token}/subtitles/{id}: it sends a subtitle
-// file as WebVTT, or with its styles.
+// serveSubtitle handles GET /api/subtitles/{id} and /api/public/{token}/subtitles/{id}, also with /for/{film}: it sends
+// a subtitle file as WebVTT, or with its styles.
 func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) error {
-	start := time.Duration(querySeconds(q, "start") * float64(time.Second))
-	styled := q.queryFlag("styled") && start == 0
+	o := subtitle.Options{Start: time.Duration(querySeconds(q, "start") * float64(time.Second)), Styled: q.queryFlag("styled")}
+	name, hasFilm := q.UserValue("film").(string)
+	film, ok := access.ParseID(name)
+	if hasFilm && (!ok || film == 0) {
+		q.refuse(invalidField("film", "an ID must be an integer from 1 to 2147483647"))
+	}
 	if q.invalid != nil {
 		return q.invalid
 	}
@@ -68,16 +77,14 @@ func (rt trackRoutes) serveSubtitle(ctx context.Context, q *request, id int32) e
 	if err != nil {
 		return err
 	}
-	var text []byte
-	if styled {
-		text, err = rt.streams.StyledSubtitles(ctx, f)
-	} else {
-		text, err = rt.streams.WebVTT(ctx, f, start)
-	}
+	text, timing, err := q.library().SubtitleText(ctx, q.viewer, f, film, o)
 	if errors.Is(err, library.ErrLargeSubtitle) {
 		return invalidInput("id", wording.OfError(err))
 	} else if err != nil {
 		return err
+	}
+	if timing != (subtitle.Timing{}) {
+		q.Response.Header.Set("Subtitle-Timing", timing.String())
 	}
 	rt.sendSubtitles(q, subtitleType(text), text)
 	return nil

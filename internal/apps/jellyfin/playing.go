@@ -122,6 +122,9 @@ func (p player) decide(ctx context.Context, id int32, first bool) (c course, err
 	if c.source, err = q.reader.source(ctx, f, planned.Facts); err != nil {
 		return c, err
 	}
+	if first && len(c.beside) > 0 {
+		q.Library().PrepareSubtitles(ctx, q.Viewer, f)
+	}
 	c.wish, c.subtitles = planned.Wish, slices.IndexFunc(c.beside, func(file library.Subtitle) bool { return file.ID == planned.SubtitleFile })
 	if first {
 		c.chooseNamedTracks(q.parameters, outdated)

@@ -14,6 +14,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
 const (
@@ -203,4 +204,15 @@ func TestJellyfinSubtitlesByAnIndexFromOutdatedFacts(t *testing.T) {
 	want(1, first)
 	want(2, second)
 	want(3, second)
+}
+
+func TestJellyfinSubtitlesFitTheirFilm(t *testing.T) {
+	srv := apitest.New(t, withJellyfin)
+	srv.AddContent("Tide (2001).mkv", teleplay.Video, clips.TimedFilm(0, false))
+	srv.AddContent("Tide (2001).de.ass", teleplay.Document, clips.TimedSubtitles(2500, true))
+	s := sharedSubtitles{jellyfinApp: quickConnect(srv, srv.Ada, 0, "tv")}
+	s.id = s.ids()["Tide"]
+	script := s.source("", anyFile+`"SubtitleProfiles":[{"Format":"ass","Method":"External"}]`).MediaStreams[0].DeliveryURL
+	s.load(script, "0,0:00:10.00,0:00:10.90,Default,,0,0,0,,Line 0\n")
+	s.load(strings.Replace(script, "/0/Stream.ass", "/90000000/Stream.vtt", 1), "00:00:01.000 --> 00:00:01.900\nLine 0\n")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/hls"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -109,20 +110,15 @@ func sendSubtitles(ctx context.Context, q *request) (any, error) {
 	case track != playback.None:
 		return sent{}, sendTrack(q, s, track, w)
 	}
-	return sent{}, sendSubtitleFile(ctx, q, s.beside[index].ID, w)
+	return sent{}, sendSubtitleFile(ctx, q, s.beside[index].ID, s.file.ID, w)
 }
 
-func sendSubtitleFile(ctx context.Context, q *request, id int32, w *subtitleWriter) error {
+func sendSubtitleFile(ctx context.Context, q *request, id, film int32, w *subtitleWriter) error {
 	file, err := q.Library().SubtitleFile(ctx, q.Viewer, id)
 	if err != nil {
 		return err
 	}
-	var text []byte
-	if w.format.codec == "ass" {
-		text, err = q.Streams().StyledSubtitles(ctx, file)
-	} else {
-		text, err = q.Streams().WebVTT(ctx, file, 0)
-	}
+	text, _, err := q.Library().SubtitleText(ctx, q.Viewer, file, film, subtitle.Options{Styled: w.format.codec == "ass"})
 	if err == nil {
 		q.SendSubtitles(w.format.contentType, append(w.write(text), w.format.tail...))
 	}

@@ -1,9 +1,11 @@
 package stremio
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
+	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
@@ -17,10 +19,12 @@ func sendVideo(ctx context.Context, q request) error {
 	return q.ServeFile(ctx, id, false)
 }
 
+// sendSubtitle sends a subtitle file. Its times fit the film that the path may name.
 func sendSubtitle(ctx context.Context, q request) error {
 	id, err := q.numberInPath()
-	if err != nil {
-		return err
+	film, ok := access.ParseID(cmp.Or(q.Param("film"), "0"))
+	if err != nil || !ok {
+		return teleplay.ErrNotFound
 	}
 	f, err := q.Library().SubtitleFile(ctx, q.Viewer, id)
 	if err != nil {
@@ -28,7 +32,7 @@ func sendSubtitle(ctx context.Context, q request) error {
 	} else if !subtitle.IsText(f.Name) {
 		return teleplay.ErrNotFound
 	}
-	text, err := q.Streams().WebVTT(ctx, f, 0)
+	text, _, err := q.Library().SubtitleText(ctx, q.Viewer, f, film, subtitle.Options{})
 	if err == nil {
 		q.SendSubtitles("text/vtt; charset=utf-8", text)
 	}

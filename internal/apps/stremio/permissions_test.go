@@ -44,7 +44,7 @@ func (a app) callsWithID(id int32) (calls []apitest.Call) {
 			path, forms = strings.Replace(path, "{type}/", "", 1), []string{"movie/tp:%d.json", "series/tp:%d.json", "series/tp:%d:1:1.json"}
 		}
 		for _, form := range forms {
-			c := a.call("%s", strings.NewReplacer("{id}", fmt.Sprintf(form, id), "{name}", "poster").Replace(path))
+			c := a.call("%s", strings.NewReplacer("{id}", fmt.Sprintf(form, id), "{film}", fmt.Sprint(id), "{name}", "poster").Replace(path))
 			c.Method = m.Method
 			calls = append(calls, c)
 		}

@@ -63,6 +63,9 @@ func sendStreams(ctx context.Context, q request) error {
 	streams := []stream{}
 	for i, o := range playingFirst(offers) {
 		streams = append(streams, q.describeStream(l, o, bingeGroup(o, id.episode, i == 0)))
+		if i == 0 && len(o.Subtitles) > 0 && !o.File.Address.Attached { // an attached file is not read before somebody opens it
+			q.Library().PrepareSubtitles(ctx, q.Viewer, o.File)
+		}
 	}
 	return q.respond(map[string][]stream{"streams": streams})
 }
@@ -102,7 +105,7 @@ func (q request) describeStream(l *texts.Language, o library.Offer, group string
 		},
 	}
 	for _, file := range o.Subtitles {
-		url := fmt.Sprintf("%s/subtitle/%d/%s.vtt", q.base, file.ID, escape(library.SafeFileName(file.Label)))
+		url := fmt.Sprintf("%s/subtitle/%d/for/%d/%s.vtt", q.base, file.ID, o.File.ID, escape(library.SafeFileName(file.Label)))
 		s.Subtitles = append(s.Subtitles, subtitleFile{fmt.Sprint("tp:", file.ID), url, cmp.Or(playback.ThreeLetters(file.Language), file.Label), file.Label})
 	}
 	return s

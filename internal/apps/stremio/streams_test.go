@@ -13,6 +13,7 @@ import (
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
 	"github.com/teleplay/teleplay/internal/testkit/check"
+	"github.com/teleplay/teleplay/internal/testkit/clips"
 )
 
 func labelsOf(streams []stream) (all []string) {
@@ -121,4 +122,17 @@ func TestAddressesOutlastARenameAMoveAndTheLifeOfTickets(t *testing.T) {
 			t.Errorf("%s gives %q", s.URL, got)
 		}
 	}
+}
+
+func TestSubtitlesFitTheirFilm(t *testing.T) {
+	srv := apitest.New(t, withoutLimits)
+	film := srv.AddContent("Salt (2017).mkv", teleplay.Video, clips.TimedFilm(0, false))
+	file := srv.AddContent("Salt (2017).de.srt", teleplay.Document, clips.TimedSubtitles(2500, false))
+	a := newApp(srv, srv.Ada, 0)
+	listed := a.open(a.get("/stream/movie/tp:%d.json", srv.WorkOf(film)).Streams[0].Subtitles[0].URL)
+	original := string(a.WantRaw(200, a.call("/subtitle/%d/German.vtt", file.ID)))
+	if !strings.HasPrefix(listed, clips.TimedStart) || !strings.HasPrefix(original, "WEBVTT\n\n00:00:12.500") {
+		t.Errorf("the listed address gives %.40q, and the one without a film %.40q", listed, original)
+	}
+	a.WantRaw(404, a.call("/subtitle/%d/for/%d/German.vtt", file.ID, srv.NewObject(srv.Bob, "file")))
 }

@@ -40,6 +40,7 @@ func Protocol() api.Protocol {
 		{"/stream/{type}/{id}", api.Reads, sendStreams},
 		{"/video/{id}/{name}", api.Streams, sendVideo},
 		{"/subtitle/{id}/{name}", api.Reads, sendSubtitle},
+		{"/subtitle/{id}/for/{film}/{name}", api.Reads, sendSubtitle},
 		{"/picture/{id}/{name}", api.Reads, sendPicture},
 		{"/thumbnail/{id}", api.Reads, sendThumbnail},
 	} {

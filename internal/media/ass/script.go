@@ -22,6 +22,8 @@ const (
 	maxFields = 32
 	// maxSize is how many bytes the dialogues of a result may have.
 	maxSize = 12 << 20
+	// maxSeconds is later than the end of any dialogue.
+	maxSeconds = 1000 * 3600
 
 	eventFormat = "Layer,Start,End,Style,Name,MarginL,MarginR,MarginV,Effect,Text"
 	// blockFormat has the fields of a dialogue in a Matroska film.
@@ -36,7 +38,10 @@ type Script struct {
 }
 
 // Parse reads a script. It skips what it does not understand.
-func Parse(text string) *Script {
+func Parse(text string) *Script { return ParseRetimed(text, func(ms int64) int64 { return ms }) }
+
+// ParseRetimed does what Parse does, and changes the start and the end of each dialogue.
+func ParseRetimed(text string, retime func(ms int64) int64) *Script {
 	s := &Script{info: fields{}}
 	styleNames, eventNames, isSSA := namesOf(styleFormat), namesOf(eventFormat), false
 	for line := range strings.FieldsFuncSeq(text, isLineEnd) {
@@ -62,7 +67,9 @@ func Parse(text string) *Script {
 		case "dialogue":
 			if strings.Count(rest, ",") >= len(eventNames)-1 {
 				f := fieldsOf(eventNames, rest)
-				s.add(secondsOf(f["start"]), secondsOf(f["end"]), f)
+				if start, end := secondsOf(f["start"]), secondsOf(f["end"]); start < end && end < maxSeconds {
+					s.add(float64(retime(int64(math.Round(start*1000))))/1000, float64(retime(int64(math.Round(end*1000))))/1000, f)
+				}
 			}
 		}
 	}
@@ -80,7 +87,7 @@ func (s *Script) AddBlock(start, end float64, block string) {
 
 func (s *Script) add(start, end float64, f fields) {
 	from, to := math.Round(max(start, 0)*100), math.Round(end*100)
-	if from < to && to < 1000*360_000 && f["text"] != "" {
+	if from < to && to < 100*maxSeconds && f["text"] != "" {
 		s.dialogues = fmt.Appendf(s.dialogues, "Dialogue: %d,%s,%s,%s,,%g,%g,%g,%s,%s\n", int(f.number("layer", 0)), timeOf(int(from)), timeOf(int(to)),
 			styleName(f["style"]), f.number("marginl", 0), f.number("marginr", 0), f.number("marginv", 0), f["effect"], f["text"])
 	}

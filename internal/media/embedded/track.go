@@ -18,6 +18,8 @@ import (
 	"github.com/teleplay/teleplay/internal/media/container"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -43,7 +45,7 @@ var (
 	errNoIndex  = teleplay.Fail(teleplay.ErrNotFound, "", "The subtitles cannot be found, because this film has no index. Open it in VLC.")
 )
 
-// Track is a subtitle track of a film. It never changes, so any goroutine may use it.
+// Track is a subtitle track of a film. Any goroutine may use it.
 type Track struct {
 	codec  string // as in facts.Track
 	size   int64  // of the film
@@ -52,6 +54,8 @@ type Track struct {
 	index  []entry
 	read   func(s *container.Scanner, e entry, seen map[int64]bool) iter.Seq[packet] // seen has the offsets that it has read
 	search func(r *meter, from, to float64) (found packets, end float64)             // nil = the index lists all
+
+	direction subtitle.Direction // has learned from all windows so far
 }
 
 // entry says when a subtitle is shown, in film time, and where it is.
@@ -133,6 +137,14 @@ func (t *Track) sortIndex() {
 	}
 }
 
+// Starts returns when the subtitles appear, or nil if the index does not list them all. For PGS, it also has when they vanish.
+func (t *Track) Starts() subtitle.Starts {
+	if t.search != nil {
+		return nil
+	}
+	return subtitle.NewStarts(slicesx.Map(t.index, func(e entry) int64 { return int64(math.Round(min(max(e.start, 0), math.MaxInt32) * 1000)) }))
+}
+
 // IsPGS reports whether the windows are in the format of a .sup file. Otherwise they are WebVTT.
 func (t *Track) IsPGS() bool { return t.codec == "pgs" }
 
@@ -170,10 +182,10 @@ func (t *Track) window(r io.ReaderAt, from, to float64, styled, continues bool) 
 	}
 	if styled && t.header != "" {
 		if script := writeASS(t.header, list, from); script != nil {
-			return script, end, nil
+			return t.direction.Mend(script), end, nil
 		}
 	}
-	return writeVTT(t.codec, list, from), end, nil
+	return t.direction.Mend(writeVTT(t.codec, list, from)), end, nil
 }
 
 // lookUp reads the subtitles of a window that the index lists.

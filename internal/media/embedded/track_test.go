@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/media/embedded"
+	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -113,6 +114,29 @@ func TestTextStaysText(t *testing.T) {
 		if _, got, _ := strings.Cut(strings.Join(cues, "|"), "\n"); got != c.want {
 			t.Errorf("%q became %q, want %q", c.stored, got, c.want)
 		}
+	}
+}
+
+func TestStartsNeedOnlyACompleteIndex(t *testing.T) {
+	var lines []line
+	var starts subtitle.Starts
+	for ms := int64(1100); ms < 100_000; ms += 3300 {
+		lines, starts = append(lines, line{ms, ms + 900, "a"}), append(starts, ms)
+	}
+	for index, want := range map[index]subtitle.Starts{everything: starts, onlyPictures: nil, noIndex: nil} {
+		f := recipe{seconds: 100, bitrate: 8_000_000, index: index, lines: lines}.make()
+		if got := open(t, f, 0).Starts(); !slices.Equal(got, want) || len(f.chunks) > 3 {
+			t.Errorf("%s: got %v from %d chunks, want %v", index, got, len(f.chunks), want)
+		}
+	}
+}
+
+func TestLaterWindowsKnowHowTheTrackIsTyped(t *testing.T) {
+	f := recipe{seconds: 30, index: everything, lines: []line{{1000, 2000, ".שלום"}, {21_000, 22_000, "...ואז"}}}.make()
+	track := open(t, f, 0)
+	window(t, f, track, 0, 10)
+	if cues, _ := window(t, f, track, 20, 30); !strings.HasSuffix(cues[0], "\n\u200fואז...\u200f") {
+		t.Errorf("got %q", cues)
 	}
 }
 

@@ -14,7 +14,7 @@ type Cue struct {
 	ASS        bool   // true = Text is the last field of a dialogue in ASS instead
 }
 
-// CuesToVTT converts cues by the rules of ToVTT.
+// CuesToVTT converts cues by the rules of Convert, but leaves their direction to the caller.
 func CuesToVTT(list []Cue) []byte {
 	var cues []cue
 	var dialogues []ass.Dialogue

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// usualFrameRate is that of a MicroDVD file that names none.
+	// usualFrameRate is that of a MicroDVD file that names none, if that of its film is unknown.
 	usualFrameRate = 23.976
 	// openCueLength is how many milliseconds a cue without an end is shown at most.
 	openCueLength = 4000
@@ -21,8 +21,8 @@ var (
 
 // parseLines reads the formats with one cue in each line: MicroDVD, which counts frames, as in {25}{75}Hi|there, and
 // MPL2, which counts tenths of a second, as in [10][30]Hi|there.
-func parseLines(file string) (cues []cue) {
-	frameRate, seen, open := usualFrameRate, 0, false
+func parseLines(file string, frameRate float64) (cues []cue) {
+	seen, open := 0, false
 	for line := range strings.Lines(file) {
 		line = strings.TrimSpace(line)
 		if line == "" || (line[0] != '{' && line[0] != '[') || len(line) > maxCueSize {

@@ -1,6 +1,6 @@
 // Package subtitle converts subtitle files to WebVTT: SubRip, WebVTT, MicroDVD, MPL2, SubViewer, and the text of
 // ASS and SSA, in any usual encoding. It has its own parsers, because it must skip a damaged cue
-// and keep the others.
+// and keep the others. It also aligns their times with the tracks inside a film, and mends lines that run from the right.
 package subtitle
 
 import (
@@ -20,6 +20,7 @@ import (
 	"golang.org/x/text/transform"
 
 	"github.com/teleplay/teleplay/internal/media/ass"
+	"github.com/teleplay/teleplay/internal/slicesx"
 )
 
 // MaxSize is the size in bytes of the largest subtitle file that is read whole.
@@ -43,7 +44,7 @@ var animated = regexp.MustCompile(`\\(t\(|move\(|i?clip\(|p[1-9])`)
 // SizeLimit returns how many bytes a file with this name can have; 0 = it is no text. Above MaxSize, it needs Shorten.
 func SizeLimit(name string) int64 { return sizeLimits[strings.ToLower(path.Ext(name))] }
 
-// IsText reports whether ToVTT reads files with this name. The other subtitle formats consist of pictures, and so
+// IsText reports whether Convert reads files with this name. The other subtitle formats consist of pictures, and so
 // does a .sub file that has an .idx file beside it.
 func IsText(name string) bool { return SizeLimit(name) > 0 }
 
@@ -53,18 +54,64 @@ type cue struct {
 	text       string
 }
 
-// ToVTT converts a text from Decode, for a player whose time 0 is at start in the film.
-// The result has no cues if the text has none. It has at most MaxSize bytes; later cues are left out.
-func ToVTT(text string, start time.Duration) []byte {
+// Options say how Convert writes a file. The zero value gives WebVTT with the file's own times.
+type Options struct {
+	Styled    bool          // true = a file with styles and dialogues stays ASS, unless it has a Start
+	Start     time.Duration // the film time at which the player's clock is 0
+	FrameRate float64       // of the film, for MicroDVD that names none; 0 = usualFrameRate
+	Timing    Timing
+}
+
+// Convert converts a text from Decode. The result has no cues if the text has none. WebVTT has at most MaxSize bytes;
+// later cues are left out.
+func Convert(text string, o Options) []byte {
+	if o.Styled && o.Start == 0 {
+		script := ass.ParseRetimed(text, o.Timing.apply)
+		if body := script.Bytes(); body != nil && script.HasDialogues() {
+			return new(Direction).Mend(body)
+		}
+	}
+	cues := parse(text, o.FrameRate)
+	for i, c := range cues {
+		cues[i].start, cues[i].end = o.Timing.apply(c.start), o.Timing.apply(c.end)
+	}
+	return new(Direction).Mend(writeVTT(cues, o.Start))
+}
+
+// ToVTT is Convert for a file without a film.
+func ToVTT(text string, start time.Duration) []byte { return Convert(text, Options{Start: start}) }
+
+// StartsOf returns the Starts of a text from Decode. frameRate is that of Options.
+func StartsOf(text string, frameRate float64) Starts {
+	return NewStarts(slicesx.Map(parse(text, frameRate), func(c cue) int64 { return c.start }))
+}
+
+func parse(text string, frameRate float64) []cue {
 	text = normalize(text)
 	if dialogues := parseASS(text); len(dialogues) > 0 {
-		return writeVTT(plainCues(dialogues), start)
+		return plainCues(dialogues)
 	}
 	cues := parseSRT(text)
 	if len(cues) == 0 {
-		cues = parseLines(text)
+		return parseLines(text, cmp.Or(frameRate, usualFrameRate))
+	} else if strings.HasPrefix(text, "WEBVTT") && strings.Contains(text, "><c>") {
+		return withoutRolling(cues)
 	}
-	return writeVTT(cues, start)
+	return cues
+}
+
+// withoutRolling shows each line of automatic captions once. They repeat a finished line in a cue of 10 ms, and then above the next line.
+func withoutRolling(cues []cue) []cue {
+	for i, c := range cues {
+		if c.end-c.start > 10 {
+			continue
+		}
+		cues[i].text = ""
+		if i+1 < len(cues) {
+			cues[i+1].text = strings.TrimPrefix(cues[i+1].text, c.text+"\n")
+		}
+	}
+	return slices.DeleteFunc(cues, func(c cue) bool { return c.text == "" })
 }
 
 func writeVTT(cues []cue, start time.Duration) []byte {
@@ -142,14 +189,15 @@ func parseSRT(file string) (cues []cue) {
 	var current cue
 	var text []byte // the lines of current, each after a line end
 	open, previous, seen := false, "", 0
+	spaced := false // true = the first line of current is a space, as in automatic captions; it may also have ended an empty cue
 	finish := func() {
 		if open && len(text) > 0 {
 			cues = append(cues, cue{current.start, current.end, withLineEnds(string(text[1:]))})
 		}
-		open, text = false, text[:0]
+		open, spaced, text = false, false, text[:0]
 	}
-	for line := range strings.Lines(file) {
-		line = strings.TrimSpace(line)
+	for whole := range strings.Lines(file) {
+		line := strings.TrimSpace(whole)
 		var start, end int64
 		var hasStart, hasEnd bool
 		if from, to, hasTimes := cutTimes(line); hasTimes && len(line) <= maxCueSize {
@@ -158,8 +206,8 @@ func parseSRT(file string) (cues []cue) {
 		}
 		switch {
 		case hasStart && hasEnd, (hasStart || hasEnd) && strings.Count(line, ":") > 1: // "12:30 -> home" is text
-			if len(text) > 0 && previous != "" && strings.Trim(previous, "0123456789") == "" {
-				text = text[:bytes.LastIndexByte(text, '\n')] // the number of the next cue
+			if len(text) > 0 && previous != "" && (spaced || strings.Trim(previous, "0123456789") == "") {
+				text = text[:bytes.LastIndexByte(text, '\n')] // the number or the name of the next cue
 			}
 			finish()
 			if seen++; seen > maxCues {
@@ -170,6 +218,8 @@ func parseSRT(file string) (cues []cue) {
 			open, text = false, text[:0]
 		case line != "":
 			text = append(append(text, '\n'), line...)
+		case vtt && len(text) == 0 && whole != "\n":
+			spaced = true
 		case vtt:
 			finish()
 		}

@@ -33,27 +33,40 @@ var conversions = map[string][2]string{
 	"MicroDVD": {"{1}{1}25.000\r\n{25}{75}{y:i}Hi|there\r\n{100}{}Open\n{125}{150}42\n",
 		hi + "\n00:00:04.000 --> 00:00:05.000\nOpen\n\n00:00:05.000 --> 00:00:06.000\n42\n"},
 	"MicroDVD without a frame rate": {"{24}{72}Hi", "WEBVTT\n\n00:00:01.001 --> 00:00:03.003\nHi\n"},
-	"MPL2":                          {"[10][30]/Hi|/there\n", hi},
-	"SubViewer":                     {"[INFORMATION]\n[TITLE]a\n\n00:00:01.00,00:00:03.00\nHi[br]there\n", hi},
-	"too many digits":               {"1\n0000:000:001,000 --> 00:00:013,567\nHi\nthere\n", strings.Replace(hi, "03.000", "13.567", 1)},
-	"spaces in times":               {"1\n00: 00: 01,000 -> 00: 00: 03,000\nHi\\Nthere\n", hi},
-	"an arrow of a word processor":  {"1\n00:00:01,000 –> 00:00:03,000\nHi\nthere\n\x1a", hi},
-	"an arrow of a web page":        {"1\n00:00:01,000\u00a0--&gt;\u00a000:00:03,000\nHi\nthere\n", hi},
-	"times of a translator":         {"1\n\u200e00：00：01，000 -- > 00：00：03，000\nHi\nthere\n", hi},
-	"number and times in one line":  {"1 00:00:01,000 --> 00:00:03,000\nHi\nthere\n", hi},
-	"YouTube":                       {"0:00:01.000,0:00:03.000\nHi\nthere\n", hi},
-	"an arrow in the text":          {"1\n00:00:01,000 --> 00:00:03,000\nHi\n12:30 -> there\n", strings.Replace(hi, "there", "12:30 -&gt; there", 1)},
-	"cut off in a letter":           {"1\n00:00:01,000 --> 00:00:03,000\nHi\nthère\xc3", strings.Replace(hi, "there", "thère\ufffd", 1)},
-	"a negative time":               {"1\n-00:00:00,500 --> 00:00:04,000\nHi\n", "WEBVTT\n\n00:00:00.000 --> 00:00:04.000\nHi\n"},
-	"long fractions":                {"1\n00:00:01,500000 --> 00:00:01,1000\nHi\n", "WEBVTT\n\n00:00:01.500 --> 00:00:02.000\nHi\n"},
-	"empty":                         {"", "WEBVTT\n"},
-	"no subtitles":                  {"\x00\x01\xff<html>", "WEBVTT\n"},
+	"automatic captions": {"WEBVTT\nKind: captions\n\n00:00.469 --> 00:03.169 align:start position:0%\n \nthe<00:00:01.469><c> boat</c>\n\n" +
+		"00:03.169 --> 00:03.179\nthe boat\n \n\n00:03.179 --> 00:05.000\nthe boat\nno\n\n00:05.000 --> 00:05.010\nno\n \n\n00:05.010 --> 00:06.000\nno\nno\n",
+		"WEBVTT\n\n00:00:00.469 --> 00:00:03.169\nthe boat\n\n00:00:03.179 --> 00:00:05.000\nno\n\n00:00:05.010 --> 00:00:06.000\nno\n"},
+	"spaces between cues": {"WEBVTT\n\n00:00.000 --> 00:01.000\n \nfirst\n00:01.000 --> 00:02.500\n \nOne\nline\n \nlast\n01:00:03.000 --> 01:00:04.000\n42\n",
+		two},
+	"MPL2":                         {"[10][30]/Hi|/there\n", hi},
+	"SubViewer":                    {"[INFORMATION]\n[TITLE]a\n\n00:00:01.00,00:00:03.00\nHi[br]there\n", hi},
+	"too many digits":              {"1\n0000:000:001,000 --> 00:00:013,567\nHi\nthere\n", strings.Replace(hi, "03.000", "13.567", 1)},
+	"spaces in times":              {"1\n00: 00: 01,000 -> 00: 00: 03,000\nHi\\Nthere\n", hi},
+	"an arrow of a word processor": {"1\n00:00:01,000 –> 00:00:03,000\nHi\nthere\n\x1a", hi},
+	"an arrow of a web page":       {"1\n00:00:01,000\u00a0--&gt;\u00a000:00:03,000\nHi\nthere\n", hi},
+	"times of a translator":        {"1\n\u200e00：00：01，000 -- > 00：00：03，000\nHi\nthere\n", hi},
+	"number and times in one line": {"1 00:00:01,000 --> 00:00:03,000\nHi\nthere\n", hi},
+	"YouTube":                      {"0:00:01.000,0:00:03.000\nHi\nthere\n", hi},
+	"an arrow in the text":         {"1\n00:00:01,000 --> 00:00:03,000\nHi\n12:30 -> there\n", strings.Replace(hi, "there", "12:30 -&gt; there", 1)},
+	"cut off in a letter":          {"1\n00:00:01,000 --> 00:00:03,000\nHi\nthère\xc3", strings.Replace(hi, "there", "thère\ufffd", 1)},
+	"a negative time":              {"1\n-00:00:00,500 --> 00:00:04,000\nHi\n", "WEBVTT\n\n00:00:00.000 --> 00:00:04.000\nHi\n"},
+	"long fractions":               {"1\n00:00:01,500000 --> 00:00:01,1000\nHi\n", "WEBVTT\n\n00:00:01.500 --> 00:00:02.000\nHi\n"},
+	"empty":                        {"", "WEBVTT\n"},
+	"no subtitles":                 {"\x00\x01\xff<html>", "WEBVTT\n"},
 }
 
 func TestToVTT(t *testing.T) {
 	for name, c := range conversions {
 		if got := string(fileToVTT(t, "a.srt", []byte(c[0]))); got != c[1] {
 			t.Errorf("%s: got %q, want %q", name, got, c[1])
+		}
+	}
+}
+
+func TestMicroDVDTakesTheFrameRateOfItsFilm(t *testing.T) {
+	for file, want := range map[string]string{"{1250}{1300}Text": "50.000 --> 00:00:52.000", "{1}{1}50\n{1250}{1300}Text": "25.000 --> 00:00:26.000"} {
+		if got := string(Convert(file, Options{FrameRate: 25})); got != "WEBVTT\n\n00:00:"+want+"\nText\n" {
+			t.Errorf("%q became %q", file, got)
 		}
 	}
 }

@@ -1,0 +1,145 @@
+package subtitle
+
+import (
+	"fmt"
+	"math"
+	"slices"
+)
+
+// Aligning counts in whole milliseconds and millionths, so that each machine finds the same Timing.
+const (
+	million = 1_000_000
+	// maxOffset is the largest shift that is found, and offsetStep its precision.
+	maxOffset, offsetStep = 75_000, 50
+	// reach is how many steps two starts may be apart to count as the same moment. The nearer they are, the more they count.
+	reach = 8
+	// minGap is the least time between two Starts. The layers and frames of a sign are nearer.
+	minGap = 400
+	// minStarts are needed to tell a fit from chance. maxStarts bounds the work: a long film has 3,000.
+	minStarts, maxStarts = 20, 10_000
+	// minScore is the least score of a fit. 1 means the same starts, and 0 is what chance gives.
+	minScore = 0.35
+	// minError is the least error that is corrected. The translators of one film differ by as much.
+	minError = 300
+)
+
+// rates are those between films with 23.976, 24 and 25 frames a second. The first one changes nothing.
+var rates = []int64{million, 1_001_000, 999_001, 1_041_667, 960_000, 1_042_708, 959_041}
+
+// Timing corrects the times of a subtitle file. The zero value changes nothing.
+type Timing struct{ offset, rate int64 }
+
+// String returns a text such as "offset=-2.5; rate=1.042708", or "" for the zero value. People's delays are stored with it.
+func (t Timing) String() string {
+	if t.rate == 0 {
+		return ""
+	}
+	return fmt.Sprintf("offset=%g; rate=%g", float64(t.offset)/1000, float64(t.rate)/million)
+}
+
+func (t Timing) apply(ms int64) int64 {
+	if t.rate == 0 {
+		return ms
+	}
+	return ms*t.rate/million + t.offset
+}
+
+// Starts are the sorted milliseconds at which the subtitles of a track or a file appear.
+type Starts []int64
+
+// NewStarts sorts times in place, and keeps the last one of each quick row. It returns nil if they are too few or too many to align.
+func NewStarts(times []int64) (s Starts) {
+	slices.Sort(times)
+	for i, t := range times {
+		if i+1 == len(times) || times[i+1]-t >= minGap {
+			s = append(s, t)
+		}
+	}
+	if len(s) < minStarts || len(s) > maxStarts {
+		return nil
+	}
+	return s
+}
+
+// Align returns the Timing that makes a file fit the tracks inside a film. It changes nothing if the file fits one of
+// them already, or if it belongs to another film or another cut.
+func Align(file Starts, tracks []Starts) Timing {
+	if len(file) == 0 {
+		return Timing{}
+	}
+	var best fit
+	for _, track := range tracks {
+		f := bestFit(file, track, million)
+		plain := f.score
+		for _, rate := range rates[1:] {
+			if other := bestFit(file, track, rate); other.score > max(f.score, 1.1*plain) { // in a short film, the nearest rates fit as well
+				f = other
+			}
+		}
+		if f.score < max(minScore, chanceScore(min(len(file), len(track)))) {
+			continue
+		} else if f.distance(Timing{}, file) < minError {
+			return Timing{}
+		} else if f.score > best.score && f.holdsThroughout(file, track) {
+			best = f
+		}
+	}
+	return best.Timing
+}
+
+// fit is a Timing with its score.
+type fit struct {
+	Timing
+	score float64
+}
+
+// chanceScore is above the scores that so many starts reach with the best Timing for another film.
+func chanceScore(starts int) float64 { return 2.4 / math.Sqrt(float64(starts)) }
+
+// distance returns by how many milliseconds two timings differ at most for some starts.
+func (t Timing) distance(other Timing, s Starts) int64 {
+	first, last := t.apply(s[0])-other.apply(s[0]), t.apply(s[len(s)-1])-other.apply(s[len(s)-1])
+	return max(first, -first, last, -last)
+}
+
+// holdsThroughout reports whether each third of a file has the same offset by itself, and no tenth clearly has another one.
+func (f fit) holdsThroughout(file, track Starts) bool {
+	for _, parts := range []int{3, 10} {
+		for i := range parts {
+			part := file[i*len(file)/parts : (i+1)*len(file)/parts]
+			own := bestFit(part, track, f.rate)
+			if own.distance(f.Timing, part) > reach*offsetStep && (parts == 3 || own.score > chanceScore(len(part))) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// bestFit returns the offset at which the most starts of a file meet those of a track.
+func bestFit(file, track Starts, rate int64) fit {
+	const steps = 2*maxOffset/offsetStep + 1
+	var pairs, weights [steps]int64 // by the offset
+	for _, start := range file {
+		earliest := start*rate/million - maxOffset
+		i, _ := slices.BinarySearch(track, earliest)
+		for ; i < len(track) && track[i] <= earliest+2*maxOffset; i++ {
+			pairs[(track[i]-earliest+offsetStep/2)/offsetStep]++
+		}
+	}
+	peak, sum := 0, int64(0)
+	for i := reach; i < steps-reach; i++ {
+		for d := 1 - reach; d < reach; d++ {
+			weights[i] += pairs[i+d] * int64(reach-max(d, -d))
+		}
+		sum += weights[i]
+		if weights[i] > weights[peak] {
+			peak = i
+		}
+	}
+	f := fit{Timing: Timing{int64(peak)*offsetStep - maxOffset, rate}}
+	if room := int64(min(len(file), len(track)))*reach*steps - sum; room > 0 { // sum/steps is what chance gives
+		f.score = float64(weights[peak]*steps-sum) / float64(room)
+	}
+	return f
+}
