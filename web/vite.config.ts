@@ -46,6 +46,8 @@ export default defineConfig({
           groups: [
             { name: 'entry', tags: ['$initial'], priority: 1 },
             { name: 'main', test: /src\/app\/main\.tsx$/ },
+            // The library and the player need all of these. Parts that load later would split them into small files.
+            { name: 'tracks', test: /src\/lib\/(subtitles|download)\.ts$/ },
           ],
         },
       },

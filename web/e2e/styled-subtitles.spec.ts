@@ -59,6 +59,8 @@ const home = household(
   { ffmpeg: true },
 )
 
+test.beforeEach(() => home().owner.call(`PATCH /api/files/${direct}/tracks`, { forget: true }))
+
 const layer = (page: Page) => page.locator('[data-subtitles]')
 const styled = (page: Page, text: string) => page.locator('.ASS-dialogue').getByText(text)
 const plain = (page: Page, text: string) => layer(page).locator('p').getByText(text)

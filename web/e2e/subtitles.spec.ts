@@ -48,6 +48,11 @@ const home = household(
   { ffmpeg: true },
 )
 
+test.beforeEach(async () => {
+  for (const id of [direct, converted])
+    await home().owner.call(`PATCH /api/files/${id}/tracks`, { forget: true })
+})
+
 const element = (page: Page) => page.locator('video')
 const hasStep = (page: Page, step: string) =>
   expect(element(page)).toHaveAttribute('data-step', step)
@@ -115,7 +120,7 @@ for (const step of ['direct', 'sound']) {
   })
 }
 
-test('VobSub is burnt in, and the choice for a folder goes before the languages @long', async ({
+test('VobSub is burnt in, and the choice for a film goes before the languages @long', async ({
   page,
 }) => {
   await home().owner.open(page, '/settings#languages')
@@ -133,6 +138,6 @@ test('VobSub is burnt in, and the choice for a folder goes before the languages 
 
   await choose(page, 'Subtitles', 'English')
   await hasStep(page, 'direct')
-  await open(page, converted, 'sound')
+  await open(page, direct, 'direct')
   await shows(page, 30, texts, ['A long sign'])
 })

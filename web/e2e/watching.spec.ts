@@ -5,6 +5,7 @@ import {
   button,
   card,
   choose,
+  collectFaults,
   command,
   forgiveFailedRequests,
   household,
@@ -16,7 +17,7 @@ import {
 import { check } from './axe'
 import { sentFile } from './household'
 import { Media } from './media'
-import { cues, plays, seeksExactly, sounds, video } from './screen'
+import { cues, leave, plays, seeksExactly, sounds, video } from './screen'
 
 const media = new Media()
 let folder: number
@@ -102,7 +103,7 @@ test('W13, continue watching and next episode: resume prompt, countdown of 10 s,
   await expect(page.locator('video')).toHaveCount(0)
 })
 
-test('W13, subtitles and audio tracks: chosen before and while playing, and kept for the folder', async ({
+test('W13, subtitles and audio tracks: chosen before and while playing, and kept for the series', async ({
   page,
 }) => {
   test.slow()
@@ -154,6 +155,43 @@ test('W13, subtitles and audio tracks: chosen before and while playing, and kept
   await expect.poll(() => cues(page)).toEqual(['Später'])
   expect(await page.locator('video').getAttribute('src')).toContain('audio=1')
   await sounds(page, 2000)
+})
+
+test('a film keeps its sound, its added subtitles and their delay on another device', async ({
+  page,
+  browser,
+  faults,
+}) => {
+  const { owner } = home()
+  const [film] = await owner.send([sentFile(media.episode('Ferry (2016).mkv'))])
+  await owner.open(page, `/watch/${film}?t=45`)
+  await choose(page, 'Audio', 'German')
+  await button(page, 'Subtitles').click()
+  const chooser = page.waitForEvent('filechooser')
+  await page.getByRole('menuitem', { name: 'Add subtitles…' }).click()
+  await (
+    await chooser
+  ).setFiles(media.write('download.srt', '1\n00:00:40,000 --> 00:05:00,000\nHola\n'))
+  await page.getByRole('combobox', { name: 'Language' }).selectOption('Spanish')
+  await check(page, 'language of subtitles')
+  await button(page, 'Add').click()
+  await expect.poll(() => cues(page)).toEqual(['Hola'])
+  forgiveFailedRequests(faults) // the node has asked for the language
+  await press(page, ']', ']')
+  await leave(page)
+  await expect
+    .poll(() => owner.call(`GET /api/files/${film}/playback-plan`))
+    .toMatchObject({ delays: [{ seconds: 0.1 }] })
+
+  const device = await browser.newContext()
+  collectFaults(device, faults)
+  const other = await device.newPage()
+  await owner.open(other, `/watch/${film}?t=45`)
+  await expect.poll(() => cues(other)).toEqual(['Hola'])
+  await expect(other.locator('video')).toHaveAttribute('src', /audio=1/)
+  await press(other, ']')
+  await expect(other.getByRole('status', { name: 'Delay' })).toHaveText('+0.15 s')
+  await device.close()
 })
 
 test('W13: chapters, media keys, picture in picture and the mini player', async ({ page }) => {

@@ -18,6 +18,8 @@ export class ApiError extends Error {
     readonly requestId?: string,
     /** Seconds to wait before another try, where the server said so. */
     readonly retryAfter?: number,
+    /** The fields that are invalid, with status 422. */
+    readonly invalid?: { field: string }[],
   ) {
     super(`${code}: ${detail}`)
   }

@@ -29,31 +29,31 @@ test('a television starts with large text, unless a person has chosen otherwise'
   expect(parsePreferences('{"textSize":"normal"}', lg).textSize).toBe('normal')
 })
 
-const german = [{ folder: 3, audio: { label: 'German', language: 'de' } }]
-
 test('what a version without profiles has stored belongs to the person, and to no profile', () => {
-  const old = { theme: 'dark', searches: ['tide'], searcher: 7, tracks: german }
+  const old = { theme: 'dark', searches: ['tide'], searcher: 7 }
   preferences.set(parsePreferences(JSON.stringify(old), ''))
   preferViewer('7')
-  expect(preferences.get()).toMatchObject({ theme: 'dark', searches: ['tide'], tracks: german })
+  expect(preferences.get()).toMatchObject({ theme: 'dark', searches: ['tide'] })
   preferViewer('7/12')
-  expect(preferences.get()).toMatchObject({ theme: 'dark', searches: [], tracks: [] })
+  expect(preferences.get()).toMatchObject({ theme: 'dark', searches: [] })
   prefer({ searches: ['fox'] })
   preferences.set(parsePreferences(JSON.stringify(preferences.get()), ''))
   preferViewer('7')
-  expect(preferences.get()).toMatchObject({ searches: ['tide'], tracks: german })
+  expect(preferences.get().searches).toEqual(['tide'])
   preferViewer('7/12')
   expect(preferences.get().searches).toEqual(['fox'])
 })
 
-test('a logout deletes the searches of all viewers, and keeps their tracks', () => {
-  preferences.set({ ...defaults, viewer: '7', owner: '7', searches: ['tide'], tracks: german })
+test('preferences with tracks for folders open without them', () => {
+  const own = { searches: ['tide'], tracks: [{ folder: 3, subtitle: null }] }
+  const read = parsePreferences(JSON.stringify({ ...own, others: [own] }), '')
+  expect(read).toEqual({ ...defaults, searches: ['tide'], others: [{ searches: ['tide'] }] })
+})
+
+test('a logout deletes the searches of all viewers', () => {
+  preferences.set({ ...defaults, viewer: '7', owner: '7', searches: ['tide'] })
   preferViewer('7/12')
   prefer({ searches: ['fox'] })
   preferViewer(undefined)
   expect(JSON.stringify(preferences.get())).not.toMatch(/tide|fox|owner/)
-  preferViewer('8')
-  expect(preferences.get().tracks).toEqual([])
-  preferViewer('7')
-  expect(preferences.get().tracks).toEqual(german)
 })

@@ -13,28 +13,12 @@ export const choices = {
   subtitleColour: ['white', 'yellow'],
 } as const
 
-/** Names an audio track or subtitles, so that the same ones are found in the next episode. */
-export interface TrackName {
-  label: string
-  language: string | null
-  forced?: boolean
-}
-
-export interface FolderTracks {
-  folder: number
-  audio?: TrackName
-  /** null = off. */
-  subtitle?: TrackName | null
-}
-
 /** The preferences that belong to one viewer. */
 interface Own {
   /** As viewerOf names it; missing while nobody is logged in. */
   viewer?: string
   /** The recent searches. */
   searches: string[]
-  /** The tracks that were chosen for films, the latest folder first. */
-  tracks: FolderTracks[]
   /** The language that the server has named last as the viewer's choice. */
   language?: string
 }
@@ -102,15 +86,12 @@ const isVolume = (stored: unknown): stored is number =>
 
 const listOf = (stored: unknown): unknown[] => (Array.isArray(stored) ? stored : [])
 
-function parseOwn({ viewer, searcher, searches, tracks, language }: Record<string, unknown>): Own {
+function parseOwn({ viewer, searcher, searches, language }: Record<string, unknown>): Own {
   // Before there were profiles, `searcher` had the id of the person.
   const person = typeof searcher === 'number' ? String(searcher) : undefined
   return {
     viewer: typeof viewer === 'string' ? viewer : person,
     searches: listOf(searches).filter((one) => typeof one === 'string'),
-    tracks: listOf(tracks).filter(
-      (one): one is FolderTracks => one instanceof Object && 'folder' in one,
-    ),
     language: typeof language === 'string' ? language : undefined,
   }
 }
@@ -156,17 +137,11 @@ export function prefer(change: Partial<Preferences>): void {
  * stands for a logout, which deletes the searches, the unsent places and the queues of all viewers.
  */
 export function preferViewer(next: string | undefined): void {
-  const { viewer, searches, tracks, language, others } = preferences.get()
+  const { viewer, searches, language, others } = preferences.get()
   if (next === viewer) return
-  const all = viewer === undefined ? others : [{ viewer, searches, tracks, language }, ...others]
+  const all = viewer === undefined ? others : [{ viewer, searches, language }, ...others]
   const rest = all.filter((one) => one.viewer !== next).slice(0, MOST_OTHERS)
-  // Tracks that an earlier version has stored without a person go to the first viewer.
-  const fresh = {
-    viewer: next,
-    searches: [],
-    tracks: viewer === undefined ? tracks : [],
-    language: undefined,
-  }
+  const fresh = { viewer: next, searches: [], language: undefined }
   if (next !== undefined)
     prefer({ ...fresh, ...all.find((one) => one.viewer === next), others: rest })
   else prefer({ ...fresh, others: rest.map((one) => ({ ...one, searches: [] })), owner: undefined })

@@ -122,5 +122,6 @@ async function failure(response: Response): Promise<ApiError> {
     said?.detail ?? t('the server answered {number}', { number: response.status }),
     said?.request_id,
     Number.isFinite(after) ? after : undefined,
+    said?.errors,
   )
 }

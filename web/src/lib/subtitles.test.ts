@@ -1,8 +1,10 @@
-import { beforeEach, expect, test } from 'vitest'
-import { aFile, aPlan } from '@/testing/fixtures'
+import { expect, test, vi } from 'vitest'
+import { aPlan } from '@/testing/fixtures'
+import { speak } from '@/testing/language'
 import type { Plan } from './plan'
-import { prefer } from './preferences'
-import { chooseSubtitle, chosenSubtitle, subtitlesOf } from './subtitles'
+import { subtitlesOf } from './subtitles'
+import { trackTexts } from './texts/player'
+import { audioTracksOf } from './tracks'
 
 const english = { codec: 'srt', language: 'en', language_name: 'English', title: null }
 const track = (more: Partial<Plan['subtitles'][0]> = {}): Plan['subtitles'][0] => ({
@@ -10,15 +12,6 @@ const track = (more: Partial<Plan['subtitles'][0]> = {}): Plan['subtitles'][0] =
   ...more,
 })
 const german = { id: 9, label: 'German', language: 'de', forced: false, url: '/api/subtitles/9' }
-const film = aFile(1)
-
-/** Returns the label of the subtitles with which a film of the folder starts. */
-function startsWith(more: Partial<Plan>) {
-  const plan = aPlan(['direct'], more)
-  return chosenSubtitle(film, subtitlesOf([german], plan), plan)?.label
-}
-
-beforeEach(() => prefer({ tracks: [] }))
 
 test('files and tracks have labels of their own', () => {
   const subtitles = [
@@ -38,19 +31,45 @@ test('files and tracks have labels of their own', () => {
   ])
 })
 
-test('the choice for a folder goes before that of the plan', async () => {
-  const subtitles = [track({ forced: true }), track({ title: 'Full' })]
-  expect(startsWith({ subtitles, chosen_subtitle_file: 9 })).toBe('German')
-  expect(startsWith({ subtitles, chosen_subtitle: 0 })).toBe('English (forced)')
-  await chooseSubtitle(film, subtitlesOf([], aPlan([], { subtitles: [track()] }))[0])
-  expect(startsWith({ subtitles, chosen_subtitle: 0 })).toBe('English · Full')
-  expect(startsWith({ chosen_subtitle_file: 9 })).toBe('German')
+/** Returns the labels of a file for deaf people, of such tracks, and of audio tracks with a purpose. */
+function labelsWithPurposes() {
+  const sound = { ...english, codec: 'aac', channels: 2, default: false, external: false }
+  const plan = aPlan(['direct'], {
+    audio: [
+      sound,
+      { ...sound, purpose: 'narration' },
+      { ...sound, purpose: 'commentary', title: 'Director’s commentary' },
+      { ...sound, purpose: 'commentary', title: 'Комментарии режиссёра' },
+      { ...sound, purpose: 'narration', language: null, language_name: null },
+    ],
+    subtitles: [track({ purpose: 'deaf' }), track({ purpose: 'deaf', title: 'SDH' })],
+  })
+  const file = { ...german, language_name: 'German', purpose: 'deaf' as const }
+  return [...audioTracksOf(undefined, plan), ...subtitlesOf([file], plan)].map(({ label }) => label)
+}
+
+test('a label says what a track is for, unless its title does', () => {
+  expect(labelsWithPurposes()).toEqual([
+    'English',
+    'English · Audio description',
+    'English · Director’s commentary',
+    'English · Комментарии режиссёра · Commentary',
+    'Audio description',
+    'German · For deaf people',
+    'English · For deaf people',
+    'English · SDH',
+  ])
 })
 
-test('"Off" stays for the folder only if it has overruled the plan', async () => {
-  const forced = { subtitles: [track({ forced: true })], chosen_subtitle: 0 }
-  await chooseSubtitle(film, undefined, subtitlesOf([german], undefined)[0])
-  expect(startsWith(forced)).toBeUndefined()
-  await chooseSubtitle(film, undefined, undefined)
-  expect(startsWith(forced)).toBe('English (forced)')
+test('in another language, only a title in that language says it', () => {
+  speak('ru')
+  vi.spyOn(trackTexts, 'purposes', 'get').mockReturnValue({
+    commentary: 'Комментарии',
+    narration: 'Тифлокомментарий',
+    deaf: 'Для глухих',
+  })
+  expect(labelsWithPurposes().slice(2, 4)).toEqual([
+    'Английский · Director’s commentary · Комментарии',
+    'Английский · Комментарии режиссёра',
+  ])
 })

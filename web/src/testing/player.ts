@@ -78,3 +78,19 @@ export function stream(status: 206 | 410 | 503) {
     status === 206 ? new HttpResponse(null, { status }) : failure(status, code),
   )
 }
+
+/** Gives jsdom text tracks without styles. Each file has one cue at second 10. It returns when the shown one starts. */
+export function fakeTextTracks(): () => number | undefined {
+  vi.stubGlobal('CSS', {})
+  vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:subtitles')
+  vi.spyOn(URL, 'revokeObjectURL').mockReturnValue()
+  vi.spyOn(document, 'createElement').mockImplementation((tag: string) => {
+    const element = document.createElementNS('http://www.w3.org/1999/xhtml', tag)
+    if (tag !== 'track') return element
+    return Object.assign(element, {
+      track: { cues: [{ startTime: 10, endTime: 12 }] },
+      addEventListener: (type: string, listener: () => void) => type === 'load' && listener(),
+    })
+  })
+  return () => document.querySelector('track')?.track.cues?.[0]?.startTime
+}

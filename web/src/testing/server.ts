@@ -58,6 +58,7 @@ export const server = setupServer(
   answer('POST /api/files/{id}/ticket', aTicket),
   http.post('*/api/files/:id/playing', () => new HttpResponse(null, { status: 204 })),
   answer('GET /api/files/{id}/tracks', { video: [], audio: [], chapters: [], skips: [] }),
+  http.patch('/api/files/:id/tracks', () => new HttpResponse(null, { status: 204 })),
   // Without a plan, the player tries the file.
   failing('GET /api/files/{id}/playback-plan', 500, 'internal'),
   answer('GET /api/files/{id}/cached', { size: 1_000, ranges: [], telegram: true, rate: 0 }),

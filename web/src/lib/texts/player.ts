@@ -232,9 +232,15 @@ export const trackTexts = {
   subtitlesNow: (name: string) => t('Subtitles: {name}', { name }),
   // Translators: forced subtitles translate only signs and lines in another language.
   forced: (name: string) => (name === '' ? t('Forced') : t('{name} (forced)', { name })),
+  purposes: {
+    commentary: t('Commentary'),
+    // Translators: a sound track in which a voice describes the picture for blind people.
+    narration: t('Audio description'),
+    // Translators: subtitles that also name sounds and speakers.
+    deaf: t('For deaf people'),
+  },
   pictures: t('These subtitles are pictures. Their size and colour cannot be changed.'),
   burntIn: t('The server draws these subtitles into the picture, so these settings do not apply.'),
-  unreadable: t('This subtitle file has no readable text. Choose other subtitles.'),
   settings: t('Size and delay…'),
   size: t('Size'),
   sizes: {
@@ -252,11 +258,7 @@ export const trackTexts = {
   chapters: t('Chapters'),
   chapter: (number: number) => t('Chapter {number}', { number }),
   choose: t('Audio and subtitles…'),
-  keptForSeries: t('Your choice applies to the whole series, on all your devices.'),
-  keptForFolder: t('This browser uses your choice for all films in this folder.'),
-  noSubtitles: t(
-    'This film has no subtitles. Add a file with the film’s name and the ending .srt.',
-  ),
+  add: t('Add subtitles…'),
 }
 
 export const externalTexts = {

@@ -111,12 +111,14 @@ export const nfoMarksTexts = {
 export const languageTexts = {
   languages: t('Languages'),
   hint: t(
-    'Films start with the first of these languages that they have, on all your devices. A choice in the player goes first, for the films of the same folder.',
+    'Films start with the first of these languages that they have, on all your devices. A choice in the player goes first, for that film or series.',
   ),
   audio: t('Sound'),
   subtitles: t('Subtitles'),
   add: t('Add a language'),
   remove: t('Remove'),
+  narration: t('Prefer audio description for blind people'),
+  deafSubtitles: t('Prefer subtitles for deaf people'),
   mode: t('Show subtitles'),
   modes: {
     marked: t('Default'),

@@ -24,7 +24,7 @@ beforeEach(() => {
 
 afterEach(() => {
   remembered.faults = []
-  prefer({ tracks: [], quality: undefined })
+  prefer({ quality: undefined })
 })
 
 /** Opens a film, and plays it at a second after its plan has come. */
@@ -221,13 +221,11 @@ test.each([
 const byAudio = (query: URLSearchParams) =>
   query.get('audio') === '1' ? aPlan(['sound copy-stereo1'], { chosen_audio: 1 }) : aPlan(ALL)
 
-test('an audio track without a decoder is converted, also in the next film of the folder', async () => {
+test('an audio track without a decoder is converted', async () => {
   const { media, user } = await playing(byAudio, 77)
   await user.click(screen.getByRole('button', { name: 'Audio' }))
   await user.click(screen.getByRole('menuitemradio', { name: 'French' }))
   await gets(media, 'copy-stereo1', 77)
-  cleanup()
-  expect((await playing(byAudio)).media.src).toContain('copy-stereo1')
 })
 
 test('a lower quality and the original continue at the same position', async () => {

@@ -4,11 +4,9 @@ import { expect, test, vi } from 'vitest'
 import { nodes } from '@/lib/nodes'
 import { toasts } from '@/components/ui/toast'
 import { aFile, aList, tokens } from '@/testing/fixtures'
-import { open, progressKept, saved, stream } from '@/testing/player'
+import { fakeTextTracks, open, progressKept, saved, stream } from '@/testing/player'
 import { renderApp } from '@/testing/render-app'
 import { answer, failing, failure, hanging, server, unreachable } from '@/testing/server'
-import * as subtitleDisplay from '../engine/subtitle-display'
-import { showFile } from '../engine/subtitle-track'
 
 vi.mock('../api/ticket', () => ({
   keepTicket: async (_id: number, _signal: AbortSignal, keep: (ticket: string) => void) => {
@@ -301,12 +299,9 @@ test('subtitles that cannot be read are not shown as on', async () => {
     answer('GET /api/files/{id}/subtitles', [
       { id: 2, label: 'English', language: 'en', forced: false, url },
     ]),
-    hanging('PATCH /api/files/{id}/tracks'),
     http.get(url, () => new HttpResponse(null, { status: 404 })),
   )
-  vi.spyOn(subtitleDisplay, 'showSubtitle').mockImplementation((media, _, signal, { onLost }) =>
-    showFile({ media: media as HTMLVideoElement, showCues: vi.fn() }, '', url, signal, onLost),
-  )
+  fakeTextTracks()
   const { user } = await open(aFile(1))
   await user.click(await screen.findByRole('button', { name: 'Subtitles' }))
   await user.click(screen.getByRole('menuitemradio', { name: 'English' }))

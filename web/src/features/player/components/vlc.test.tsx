@@ -8,7 +8,7 @@ import { open } from '@/testing/player'
 import { player } from '../engine/player'
 
 /** Opens a film, and passes it to VLC at 3:29. Returns the path of the saved playlist. */
-async function leaveWith(place: Pick<Subtitle, 'track' | 'file'>) {
+async function leaveWith(place: Pick<Subtitle, 'track' | 'file' | 'url'>, corrected = false) {
   const saved = vi.spyOn(links, 'savePlaylist').mockResolvedValue()
   const film = await open(aFile(1))
   film.opens()
@@ -19,12 +19,10 @@ async function leaveWith(place: Pick<Subtitle, 'track' | 'file'>) {
   const subtitle: Subtitle = {
     id: '',
     label: 'English',
-    language: 'en',
     kind: 'text',
-    forced: false,
     ...place,
   }
-  act(() => player.film.set({ ...player.film.get(), subtitle }))
+  act(() => player.film.set({ ...player.film.get(), subtitle, times: { corrected, offers: [] } }))
   act(() => item.click())
   await screen.findByText(/^Saved a playlist/)
   return saved.mock.lastCall?.[0]
@@ -35,9 +33,14 @@ test('VLC gets the position, and the subtitles inside the film', async () => {
   expect(screen.queryByText(/subtitle file/)).toBeNull()
 })
 
-test('a subtitle file is offered as a download', async () => {
+test.each([
+  [false, ['/api/download/7']],
+  [true, ['/api/subtitles/7/for/1', 'English.vtt']],
+])('a subtitle file is offered as a download; corrected: %s', async (corrected, want) => {
   const saved = vi.spyOn(downloads, 'saveFrom').mockReturnValue()
-  expect(await leaveWith({ file: 7 })).toBe('/api/files/1/playlist.m3u?start=209')
+  expect(await leaveWith({ file: 7, url: '/api/subtitles/7/for/1' }, corrected)).toBe(
+    '/api/files/1/playlist.m3u?start=209',
+  )
   act(() => screen.getByRole('button', { name: 'Download' }).click())
-  expect(saved).toHaveBeenCalledWith('/api/download/7')
+  expect(saved).toHaveBeenCalledWith(...want)
 })

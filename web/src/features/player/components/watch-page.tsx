@@ -1,7 +1,15 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, Navigate, useRouter } from '@tanstack/react-router'
 import { FileX, LoaderCircle } from 'lucide-react'
-import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react'
+import {
+  lazy,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useState,
+} from 'react'
 import { buttonClass } from '@/components/ui/button'
 import { ErrorNotice, Notice } from '@/components/ui/notice'
 import { paths, ROOT } from '@/config/paths'
@@ -14,6 +22,7 @@ import { fileQuery } from '../api/file'
 import { openFile, showAgain } from '../engine/opening'
 import { player } from '../engine/player'
 import { afterReload } from '../engine/reloaded'
+import { subtitlePicker } from '../skin/menus'
 import { BackLink } from './back-link'
 import { DocumentStage } from './document-stage'
 import { ImageStage } from './image-stage'
@@ -27,6 +36,11 @@ declare module '@tanstack/react-router' {
     opened?: boolean
   }
 }
+
+// The film plays on if this part cannot be loaded.
+const AddToFilm = lazy(async () => ({
+  default: (await import('./add-to-film').catch(() => undefined))?.AddToFilm ?? (() => <></>),
+}))
 
 /** In ms: how often a file is asked for while the server is away. */
 const ASK_AGAIN = 3_000
@@ -69,7 +83,17 @@ export function WatchPage({ id, startAt }: WatchPageProps) {
   if (fresh && fresh !== photo && (photo || fresh.file_type === 'image'))
     setPhoto(fresh.file_type === 'image' ? fresh : undefined)
 
-  if (loaded && (follows || plays || loaded.file.id === id)) return <MediaStage loaded={loaded} />
+  if (loaded && (follows || plays || loaded.file.id === id))
+    return (
+      <>
+        <MediaStage loaded={loaded} />
+        <Suspense>
+          {loaded.film && (
+            <AddToFilm key={loaded.film.source.id} film={loaded.film} picker={subtitlePicker} />
+          )}
+        </Suspense>
+      </>
+    )
   const gone = isNotFound(file.error)
   const stays = photo?.id !== id && (gone || isTransient(file.error))
   if (photo && (fresh?.file_type === 'image' || stays)) {

@@ -4,18 +4,10 @@ import type { Schemas } from '@/lib/api.gen'
 import { call } from '@/lib/http'
 import { isUnavailable, type MediaFile } from '@/lib/media-file'
 import { pause } from '@/lib/pause'
-import type { Plan } from '@/lib/plan'
+import { chooseTracks } from '@/lib/plan'
 import { preferences } from '@/lib/preferences'
 import { Store } from '@/lib/store'
-import {
-  type AudioTrack,
-  audioTracksOf,
-  choiceFor,
-  chooseAudio,
-  chosenAudio,
-  plannedAudio,
-  readTracks,
-} from '@/lib/tracks'
+import { type AudioTrack, audioTracksOf, chosenAudio, readTracks } from '@/lib/tracks'
 import { persist } from '../api/persist'
 import { type PlaybackSettings, readPlaybackSettings } from '../api/playback-settings'
 import { Previews } from '../api/previews'
@@ -60,10 +52,9 @@ const skipsPause = (asked: number) => (asked < 30 ? 10_000 : 30_000)
 
 /** Reports whether it is worth loading a file before its plan is known. Waiting would delay direct play. */
 function mayPlayDirectly(file: MediaFile): boolean {
-  const { audio, subtitle } = choiceFor(file)
   const { quality, slowLine } = preferences.get()
   const lowered = quality === undefined ? slowLine : quality !== 'original'
-  if (audio || subtitle === null || lowered) return false
+  if (lowered) return false
   const type = file.mime_type ?? ''
   return type.includes('matroska') ? plays('mkv') : /mp4|m4v|quicktime|webm/.test(type)
 }
@@ -97,8 +88,7 @@ export class Film {
     changeTo?: MediaFile,
   ) {
     const { signal } = this.ended
-    // The tracks that were chosen for the film's folder count for each version.
-    const source = (this.source = changeTo ? { ...changeTo, folder_id: file.folder_id } : file)
+    const source = (this.source = changeTo ?? file)
     store.set(NO_FILM)
     this.previews = new Previews(source.id, signal)
     this.ladder = new Ladder(source, signal, (state) => {
@@ -115,9 +105,7 @@ export class Film {
       },
       () => undefined,
     )
-    const chosen = this.ladder.planned.then((plan) =>
-      plan?.probe === 'done' ? this.wishFolderAudio(plan) : tracks,
-    )
+    const chosen = this.ladder.planned.then((plan) => (plan?.probe === 'done' ? undefined : tracks))
     if (rest) this.change({ next: rest[0], listed: true })
     if (!rest || (rest[0] && isEpisode(file))) this.readNext(rest?.[0]).catch(() => undefined)
     this.known = Promise.allSettled([this.ladder.planned, file.work && this.readVersions()])
@@ -125,7 +113,7 @@ export class Film {
     void readPlaybackSettings(signal).then((settings) => this.change({ settings }))
     if (!mayPlayDirectly(source))
       this.ready = Promise.race([
-        Promise.all([chosen, this.subtitles.planned, preferences.get().slowLine && adapted]),
+        Promise.all([chosen, preferences.get().slowLine && adapted]),
         pause(TRACKS_WITHIN, signal),
       ]).catch(() => undefined)
   }
@@ -141,7 +129,7 @@ export class Film {
   }
 
   chooseAudio(audio: AudioTrack): void {
-    chooseAudio(this.source, audio).catch(toastError)
+    chooseTracks(this.source, { audio: audio.number }).catch(toastError)
     if (this.store.get().plan) void this.ladder.wish({ audio: audio.number })
     else this.change({ audio })
   }
@@ -212,19 +200,11 @@ export class Film {
     }
   }
 
-  /** Asks for the audio track that was chosen for the film's folder, if the plan has another one. */
-  private async wishFolderAudio(plan: Plan): Promise<void> {
-    const track = chosenAudio(this.source, this.store.get().audioTracks, plan)
-    if (track === undefined || !choiceFor(this.source).audio) return
-    if (track.number !== plan.chosen_audio) await this.ladder.wish({ audio: track.number })
-  }
-
   /** Makes a change on which the audio tracks depend. */
   private changeWithAudio(change: Partial<FilmState>): void {
     const { plan, tracks } = { ...this.store.get(), ...change }
     const audioTracks = audioTracksOf(tracks, plan)
-    const audio = plannedAudio(audioTracks, plan) ?? chosenAudio(this.source, audioTracks)
-    this.change({ ...change, audioTracks, audio })
+    this.change({ ...change, audioTracks, audio: chosenAudio(audioTracks, plan) })
   }
 
   private change(change: Partial<FilmState>): void {

@@ -6,7 +6,9 @@ import { type Edges, placeOf, type SubtitleLayer } from './subtitle-layer'
 // The Content-Security-Policy refuses the style element of assjs. It adds none if it finds this id.
 document.head.append(Object.assign(document.createElement('template'), { id: 'ASS-global-style' }))
 const sheet = new CSSStyleSheet()
-sheet.replaceSync(`${css} .ASS-dialogue [data-text] { unicode-bidi: plaintext }`)
+// The two pseudo-elements draw the shadow and the outline.
+const TEXT = '.ASS-dialogue [data-text]'
+sheet.replaceSync(`${css} ${TEXT}, ${TEXT}::before, ${TEXT}::after { unicode-bidi: plaintext }`)
 document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
 
 /**

@@ -4,11 +4,11 @@ import type { Span } from '../core/subtitle-windows'
 import { SubtitleLayer } from './subtitle-layer'
 import { showPictures } from './subtitle-pictures'
 import type { StyledLines } from './subtitle-styled'
+import { Timing, type TimingOptions } from './subtitle-timing'
 import { isScript, type SetDelay, showFile, showText } from './subtitle-track'
 import { type SubtitleWindow, SubtitleWindows } from './subtitle-windows'
 
-interface Options {
-  file: number
+interface Options extends TimingOptions {
   ticket: () => string | undefined
   /** The subtitles are drawn on it. It is a canvas if they are pictures. */
   overlay: HTMLElement
@@ -24,28 +24,42 @@ const drawsStyles = () =>
   'registerProperty' in CSS &&
   'fontBoundingBoxAscent' in TextMetrics.prototype
 
-/**
- * Shows subtitles until the signal is aborted. The player loads this module only for films that have some.
- * ASS is loaded as plain text too, which appears whenever its styles cannot be drawn.
- */
+/** Shows subtitles until the signal is aborted. The player loads this module only for films that have some. */
 export function showSubtitle(
+  media: HTMLMediaElement,
+  subtitle: Subtitle,
+  signal: AbortSignal,
+  options: Options,
+): Timing {
+  const timing = new Timing(subtitle, signal, options)
+  const { url } = timing
+  timing.onDelay = draw(media, { ...subtitle, url }, signal, options, (one) => timing.begin(one))
+  // The node does not correct the tracks inside a film.
+  if (url === undefined) timing.begin(null)
+  return timing
+}
+
+/** ASS is loaded as plain text too, which appears whenever its styles cannot be drawn. */
+function draw(
   media: HTMLMediaElement,
   { label, url, track, styled }: Subtitle,
   signal: AbortSignal,
   { file, ticket, overlay, onFailure, onLost }: Options,
+  onTiming: (timing: string | null) => void,
 ): SetDelay {
   const urlOf = (span: Span) =>
-    `/api/files/${file}/subtitles/${track}${search({ ...span, ticket: ticket() })}`
+    `/api/files/${file.id}/subtitles/${track}${search({ ...span, ticket: ticket() })}`
   if (overlay instanceof HTMLCanvasElement)
     return showPictures(media, overlay, urlOf, signal, onFailure)
 
   const layer = new SubtitleLayer(media as HTMLVideoElement, overlay, signal)
   const scripts = drawsStyles() ? new Scripts(layer, signal) : undefined
   if (styled) scripts?.follow((span) => `${urlOf(span)}&styled=1`)
+  const showScript = scripts && ((text: string) => scripts.show([text]))
   const delayText =
     url === undefined
       ? showText(layer, label, urlOf, signal)
-      : showFile(layer, label, url, signal, onLost, scripts && ((text) => scripts.show([text])))
+      : showFile(layer, label, url, signal, { onLost, onTiming, showScript })
   return (seconds) => {
     delayText(seconds)
     scripts?.setDelay(seconds)

@@ -2,7 +2,7 @@ import { waitFor } from '@testing-library/react'
 import { http, HttpResponse } from 'msw'
 import { expect, test, vi } from 'vitest'
 import { toastError, toasts } from '@/components/ui/toast'
-import { trackTexts } from '@/lib/texts/player'
+import { shownTexts } from '@/lib/texts/subtitles'
 import { server } from '@/testing/server'
 import { showFile } from './subtitle-track'
 
@@ -32,14 +32,14 @@ async function messagesFor(cues: { startTime: number; endTime: number }[], failu
     'English',
     '/api/subtitles/1',
     new AbortController().signal,
-    toastError,
+    { onLost: toastError },
   )
   await waitFor(() => expect(media).toContainElement(track))
   return toasts.get()
 }
 
 test('a subtitle file without readable text gets a message', async () => {
-  expect(await messagesFor([])).toMatchObject([{ text: trackTexts.unreadable, failure: true }])
+  expect(await messagesFor([])).toMatchObject([{ text: shownTexts.unreadable, failure: true }])
 })
 
 test('a subtitle file with text gets no message', async () => {

@@ -1,7 +1,7 @@
 import { toast } from '@/components/ui/toast'
 import { unreachable } from '@/lib/api-error'
 import { read } from '@/lib/http'
-import { trackTexts } from '@/lib/texts/player'
+import { shownTexts } from '@/lib/texts/subtitles'
 import { persist } from '../api/persist'
 import { cuesOf, type Span } from '../core/subtitle-windows'
 import type { SubtitleLayer } from './subtitle-layer'
@@ -69,35 +69,45 @@ class Cues {
   }
 }
 
+interface FileListeners {
+  /** Gets an error that asking again would not mend. */
+  onLost: (error: unknown) => void
+  /** Gets the header that says how the node has corrected the times, before they are shown. */
+  onTiming?: (timing: string | null) => void
+  /** Given: it gets the file with its styles, if it has some. */
+  showScript?: (text: string) => void
+}
+
 /** Shows a subtitle file until the signal is aborted. Its text is fetched once, so it outlives the node, and waits for one that is away. */
 export function showFile(
   layer: Layer,
   label: string,
   url: string,
   signal: AbortSignal,
-  /** Gets an error that asking again would not mend. */
-  fail: (error: unknown) => void,
-  /** Given: it gets the file with its styles, if it has some. */
-  showScript?: (text: string) => void,
+  { onLost, onTiming, showScript }: FileListeners,
 ): SetDelay {
   const cues = new Cues(layer, label, signal)
-  const textAt = async (url: string) =>
-    (await read(url, signal)).text().catch(() => {
+  const textAt = async (url: string) => {
+    const response = await read(url, signal)
+    const text = await response.text().catch(() => {
       throw unreachable()
     })
+    return { text, timing: response.headers.get('Subtitle-Timing') }
+  }
   const plain = () => textAt(url)
   const first = showScript ? () => textAt(`${url}?styled=1`).catch(plain) : plain
   persist(first, signal)
-    .then(async (text) => {
+    .then(async ({ text, timing }) => {
+      onTiming?.(timing)
       const styled = isScript(text)
       if (styled) showScript?.(text)
-      const lines = styled ? await persist(plain, signal) : text
+      const lines = styled ? (await persist(plain, signal)).text : text
       const vtt = new Blob([lines], { type: 'text/vtt' })
       if ((await cues.open(vtt)) === 0 && !styled)
-        toast({ text: trackTexts.unreadable, failure: true })
+        toast({ text: shownTexts.unreadable, failure: true })
     })
     .catch((error: unknown) => {
-      if (!signal.aborted) fail(error)
+      if (!signal.aborted) onLost(error)
     })
   return (seconds) => cues.setDelay(seconds)
 }

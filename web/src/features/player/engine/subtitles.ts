@@ -5,7 +5,6 @@ import type { MediaFile } from '@/lib/media-file'
 import type { Plan } from '@/lib/plan'
 import {
   chooseSubtitle,
-  chosenSubtitle,
   plannedSubtitle,
   readSubtitles,
   type Subtitle,
@@ -13,13 +12,11 @@ import {
 } from '@/lib/subtitles'
 import { persist } from '../api/persist'
 import type { Ladder } from './ladder'
-import type { SetDelay } from './subtitle-track'
+import type { Timing, TimingState } from './subtitle-timing'
 
-export interface SubtitleState {
+export interface SubtitleState extends TimingState {
   subtitles: Subtitle[]
   subtitle?: Subtitle
-  /** Subtitles appear so many seconds later than the film or their file says. */
-  delay: number
   /** It belongs on top of the film, and has the subtitles that the browser draws. */
   overlay?: HTMLElement
 }
@@ -32,21 +29,21 @@ const loadDisplay = () => import('./subtitle-display')
 
 /** Lists the subtitles beside a film and inside it, and shows the chosen ones until the signal is aborted. */
 export class Subtitles {
-  /** Resolves when the plan has the subtitles with which the film starts. */
-  readonly planned: Promise<unknown>
   /** With a ticket, any node sends the tracks, also while none has the library. */
   ticket?: string
 
   private state: SubtitleState = { subtitles: [], delay: 0 }
   private files: Schemas['Subtitle'][] = []
   private plan?: Plan
-  /** The plan from before this player asked for subtitles: it chooses by the person's languages. */
+  /** The plan from before this player asked for subtitles: it has the node's choice. */
   private automatic?: Plan
   private asked?: number
   /** What the person has chosen while this film played. */
   private picked?: { id?: string }
+  /** The delays that the person has set while this film played, by the ids of their subtitles. */
+  private readonly delays = new Map<string, Schemas['SubtitleDelay']>()
   private shown?: AbortController
-  private setDelay?: SetDelay
+  private timing?: Timing
 
   constructor(
     private readonly file: MediaFile,
@@ -55,48 +52,47 @@ export class Subtitles {
     private readonly signal: AbortSignal,
     private readonly tell: (state: SubtitleState) => void,
   ) {
-    const files = persist(() => readSubtitles(file, signal), signal).then((files) => {
-      this.files = files
-      this.refresh()
-    })
-    this.planned = Promise.allSettled([files, ladder.planned]).then(() => this.askToBurn())
+    this.readFiles().catch(() => undefined)
+  }
+
+  async readFiles(): Promise<void> {
+    this.files = await persist(() => readSubtitles(this.file, this.signal), this.signal)
+    this.refresh()
   }
 
   /** Takes the newest plan. With another audio track, it may choose other subtitles. */
   follow(plan: Plan | undefined): void {
     if (plan === this.plan) return
+    const isFirst = this.plan === undefined
     this.plan = plan
     if (this.asked === undefined) this.automatic = plan
-    this.refresh()
-    void this.planned.then(() => this.askToBurn())
+    // Subtitles that were chosen before it lack their delay.
+    this.refresh(isFirst)
+    void this.askToBurn()
   }
 
   choose(subtitle: Subtitle | undefined): void {
     this.picked = { id: subtitle?.id }
-    const planned = plannedSubtitle(this.state.subtitles, this.automatic)
-    chooseSubtitle(this.file, subtitle, planned).catch(toastError)
+    chooseSubtitle(this.file, subtitle).catch(toastError)
     this.refresh()
     void this.askToBurn()
   }
 
   delayBy(seconds: number): void {
-    if (isBurntIn(this.state.subtitle)) return
-    const delay = Math.round((this.state.delay + seconds) * 100) / 100
-    this.change({ delay })
-    this.setDelay?.(delay)
+    this.timing?.setDelay(this.state.delay + seconds)
   }
 
-  private refresh(): void {
+  private refresh(again = false): void {
     if (this.signal.aborted) return
     const subtitles = subtitlesOf(this.files, this.plan)
     const subtitle = this.picked
       ? subtitles.find(({ id }) => id === this.picked?.id)
-      : chosenSubtitle(this.file, subtitles, this.automatic)
+      : plannedSubtitle(subtitles, this.automatic)
     // The page's node may be gone when a person chooses them.
     if (subtitles.length > 0) loadDisplay().catch(() => undefined)
     const isNew = subtitle?.id !== this.state.subtitle?.id
     this.change({ subtitles, subtitle })
-    if (isNew) this.show(subtitle)
+    if (isNew || again) this.show(subtitle)
   }
 
   /** Asks for another plan if the node must begin or cease to draw subtitles into the picture. */
@@ -112,8 +108,8 @@ export class Subtitles {
   private show(subtitle: Subtitle | undefined): void {
     this.shown?.abort()
     this.shown = new AbortController()
-    this.setDelay = undefined
-    this.change({ delay: 0, overlay: undefined })
+    this.timing = undefined
+    this.change({ delay: 0, times: undefined, overlay: undefined })
     if (subtitle === undefined || isBurntIn(subtitle)) return
     const signal = AbortSignal.any([this.signal, this.shown.signal])
     const overlay = document.createElement(subtitle.kind === 'pgs' ? 'canvas' : 'div')
@@ -124,18 +120,26 @@ export class Subtitles {
       this.show(subtitle)
       void this.askToBurn()
     }
-    // The menu must not say that they are on. The choice stays for the next film.
+    // The menu must not say that they are on. The node still remembers the choice.
     const onLost = (error: unknown) => {
       if (signal.aborted) return
       toastError(error)
       this.picked = {}
       this.refresh()
     }
-    const options = { file: this.file.id, ticket: () => this.ticket, overlay, onFailure, onLost }
     loadDisplay().then(({ showSubtitle }) => {
       if (signal.aborted) return
-      this.setDelay = showSubtitle(this.media, subtitle, signal, options)
-      this.setDelay(this.state.delay)
+      this.timing = showSubtitle(this.media, subtitle, signal, {
+        file: this.file,
+        plan: this.plan,
+        delays: this.delays,
+        tell: (state) => this.change(state),
+        showAgain: () => this.show(subtitle),
+        ticket: () => this.ticket,
+        overlay,
+        onFailure,
+        onLost,
+      })
     }, onLost)
   }
 

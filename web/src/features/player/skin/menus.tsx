@@ -7,6 +7,7 @@ import {
   ListOrdered,
   SlidersHorizontal,
 } from 'lucide-react'
+import { createRef } from 'react'
 import { copyAndSay } from '@/components/ui/copy'
 import { copyStreamLink, playInVLC, prepareStreamLink } from '@/components/ui/external-player'
 import { Menu } from '@/components/ui/menu'
@@ -15,7 +16,7 @@ import { toast, toastError } from '@/components/ui/toast'
 import { chapterAt } from '@/lib/chapters'
 import { download, saveFrom } from '@/lib/download'
 import { formatTime } from '@/lib/format'
-import { type Preferences, preferences } from '@/lib/preferences'
+import { type Preferences, preferences, useTvLayout } from '@/lib/preferences'
 import { useStore } from '@/lib/store'
 import { externalTexts, keyTexts, playerTexts, trackTexts as texts } from '@/lib/texts/player'
 import type { Command } from '../core/keymap'
@@ -25,6 +26,9 @@ import type { Film } from '../engine/film'
 import { type Loaded, player } from '../engine/player'
 import { playVersion } from '../engine/versions'
 
+/** The input that asks for subtitle files. */
+export const subtitlePicker = createRef<HTMLInputElement>()
+
 /** The menus for what a film has: subtitles, several audio tracks, versions, lower qualities, chapters. */
 export function FilmMenus({
   film,
@@ -33,9 +37,8 @@ export function FilmMenus({
   film: Film
   onSubtitleSettings: () => void
 }) {
-  const { subtitles, subtitle, audioTracks, audio, tracks, plan, quality, versions } = useStore(
-    player.film,
-  )
+  const { subtitles, subtitle, times, audioTracks, audio, tracks, plan, quality, versions } =
+    useStore(player.film)
   const playing = useStore(player.current)?.file.id
   const { time } = useStore(player.state)
   // A chosen height that this film does not offer plays as the original.
@@ -45,20 +48,27 @@ export function FilmMenus({
     checked: value === chosen,
     onSelect: () => film.ladder.chooseQuality(value),
   })
+  const adds = !useTvLayout() && plan?.can_add_subtitles
+  const actions: MenuItem[] = [
+    ...(times?.offers ?? []),
+    ...(subtitles.length > 0 ? [{ label: texts.settings, onSelect: onSubtitleSettings }] : []),
+    ...(adds ? [{ label: texts.add, onSelect: () => subtitlePicker.current?.click() }] : []),
+  ]
   const chapters = tracks?.chapters ?? []
   const chapter = chapterAt(chapters, time)
   return (
     <>
-      {subtitles.length > 0 && (
+      {actions.length > 0 && (
         <Menu
           label={texts.subtitles}
+          header={times?.note}
           items={[
             ...[undefined, ...subtitles].map((one) => ({
               label: one?.label ?? texts.off,
               checked: one === subtitle,
               onSelect: () => film.subtitles.choose(one),
             })),
-            { label: texts.settings, separated: true, onSelect: onSubtitleSettings },
+            ...actions.map((one, i) => ({ ...one, separated: i === 0 })),
           ]}
         >
           {subtitle ? <Captions size={21} /> : <CaptionsOff size={21} />}
@@ -174,9 +184,13 @@ export function MoreMenu({
 /** Pauses a file, and passes it to VLC. */
 export function leaveToVLC({ file, engine }: Loaded): void {
   if (engine.state.playing && !engine.state.trouble) player.toggle()
-  const { subtitle } = player.film.get()
+  const { subtitle, times } = player.film.get()
   playInVLC(file, engine.state.time, subtitle?.track)
   if (subtitle?.file === undefined) return
-  const run = () => saveFrom(`/api/download/${subtitle.file}`)
+  // The stored file keeps its styles, but only the listed address has the corrected times.
+  const run = () =>
+    times?.corrected && subtitle.url
+      ? saveFrom(subtitle.url, `${subtitle.label}.vtt`)
+      : saveFrom(`/api/download/${subtitle.file}`)
   toast({ text: externalTexts.subtitleFile, action: { label: playerTexts.download, run } })
 }

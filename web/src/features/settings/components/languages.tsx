@@ -4,8 +4,10 @@ import { Choice, optionsOf } from '@/components/ui/choice'
 import { Menu } from '@/components/ui/menu'
 import { Buttons } from '@/components/ui/page'
 import type { Schemas } from '@/lib/api.gen'
+import { languagesQuery } from '@/lib/languages'
 import { languageTexts as texts } from '@/lib/texts/settings'
-import { languagesQuery, useChangeLanguages } from '../api/languages'
+import { useChangeLanguages } from '../api/languages'
+import { OnOrOff } from './playback'
 import styles from './settings-page.module.css'
 
 /** The server stores at most so many languages in a list. */
@@ -19,7 +21,15 @@ export function Languages() {
     <section className={styles.setting}>
       <p>{texts.hint}</p>
       <Answered query={query}>
-        {({ audio, subtitles, subtitle_mode, default_subtitles, offered }) => (
+        {({
+          audio,
+          subtitles,
+          subtitle_mode,
+          default_subtitles,
+          narration,
+          deaf_subtitles,
+          offered,
+        }) => (
           <div className={styles.rows}>
             <LanguageList
               label={texts.audio}
@@ -46,6 +56,16 @@ export function Languages() {
               />
             </div>
             <p>{texts.modeHints[default_subtitles ? 'marked' : subtitle_mode]}</p>
+            <OnOrOff
+              label={texts.narration}
+              value={narration === true}
+              onChange={(narration) => change({ narration })}
+            />
+            <OnOrOff
+              label={texts.deafSubtitles}
+              value={deaf_subtitles === true}
+              onChange={(deaf_subtitles) => change({ deaf_subtitles })}
+            />
           </div>
         )}
       </Answered>

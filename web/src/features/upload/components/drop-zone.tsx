@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useState } from 'react'
+import { DropHint } from '@/components/ui/drop-hint'
 import { uploadTexts as texts } from '@/lib/texts/upload'
 import type { Uploads } from '../api/uploads'
 import { fromDrop } from '../core/chosen-files'
-import styles from './uploads.module.css'
 
 interface DropZoneProps {
   uploads: Uploads
@@ -30,11 +30,5 @@ export function DropZone({ uploads, folder, nameOf }: DropZoneProps) {
       document.addEventListener(type, (event) => onDrag(event), { signal: left.signal })
     return () => left.abort()
   }, [])
-  return (
-    over !== undefined && (
-      <div className={styles.drop}>
-        <p role="status">{texts.dropInto(nameOf(over))}</p>
-      </div>
-    )
-  )
+  return over !== undefined && <DropHint text={texts.dropInto(nameOf(over))} />
 }

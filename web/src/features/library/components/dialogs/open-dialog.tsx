@@ -24,7 +24,6 @@ import { MoveDialog } from './move-dialog'
 import { NameDialog } from './name-dialog'
 import { RenameDialog } from './rename-dialog'
 import { ShareDialog } from './share-dialog'
-import { TracksDialog } from './tracks-dialog'
 
 const AddToListDialog = lazy(() =>
   import('../playlists/add-to-list-dialog').then(
@@ -36,6 +35,13 @@ const AddToListDialog = lazy(() =>
 const EditDialog = lazy(() =>
   import('../works/edit-dialog').then(
     (loaded) => ({ default: loaded.EditDialog }),
+    () => Promise.reject(unreachable()),
+  ),
+)
+
+const TracksDialog = lazy(() =>
+  import('./tracks-dialog').then(
+    (loaded) => ({ default: loaded.TracksDialog }),
     () => Promise.reject(unreachable()),
   ),
 )
@@ -110,7 +116,11 @@ export function OpenDialog() {
     case 'link':
       return <AddLinkDialog item={question.item} onClose={onClose} />
     case 'tracks':
-      return <TracksDialog file={question.file} onClose={onClose} />
+      return (
+        <Suspense>
+          <TracksDialog file={question.file} onClose={onClose} />
+        </Suspense>
+      )
     case 'details':
       return <DetailsDialog file={question.file} onClose={onClose} />
     case 'regroup':

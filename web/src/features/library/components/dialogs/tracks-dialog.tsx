@@ -1,32 +1,43 @@
 import { useQuery } from '@tanstack/react-query'
-import { useRef } from 'react'
+import { useRef, useState } from 'react'
+import { AddSubtitles } from '@/components/ui/add-subtitles'
 import { Answered } from '@/components/ui/answered'
 import { Button } from '@/components/ui/button'
 import { Choice } from '@/components/ui/choice'
 import { Dialog } from '@/components/ui/dialog'
-import { toastError } from '@/components/ui/toast'
+import { errorLine } from '@/lib/error-words'
 import type { MediaFile } from '@/lib/media-file'
-import { readPlan } from '@/lib/plan'
-import { preferences } from '@/lib/preferences'
+import { chooseTracks, readPlan } from '@/lib/plan'
 import { useStore } from '@/lib/store'
-import {
-  chooseSubtitle,
-  chosenSubtitle,
-  plannedSubtitle,
-  readSubtitles,
-  subtitlesOf,
-} from '@/lib/subtitles'
+import { chooseSubtitle, plannedSubtitle, readSubtitles, subtitlesOf } from '@/lib/subtitles'
 import { commonTexts } from '@/lib/texts/common'
 import { playerTexts, trackTexts as texts } from '@/lib/texts/player'
-import { audioTracksOf, chooseAudio, chosenAudio, isOfSeries, readTracks } from '@/lib/tracks'
+import { choiceTexts } from '@/lib/texts/subtitles'
+import { audioTracksOf, chosenAudio, readTracks } from '@/lib/tracks'
+import { useWatchOnly } from '@/lib/viewer'
 import { addressOf } from '../../core/item'
 import { useTools } from '../tools/tools'
 import styles from './dialogs.module.css'
 
+/** Takes the subtitles that are dropped on a film's page. The film's dialog then shows them as chosen. */
+export function FilmDrop({ file }: { file: MediaFile }) {
+  const tools = useTools()
+  const watchOnly = useWatchOnly()
+  async function show(id: number) {
+    await chooseSubtitle(file, { file: id })
+    tools.ask({ ask: 'tracks', file })
+  }
+  // An open dialog may be for another file.
+  if (useStore(tools.question)) return null
+  return <AddSubtitles film={file} refused={watchOnly} besideUpload={!watchOnly} onAdded={show} />
+}
+
 /** Chooses the audio track and the subtitles before a film plays. */
 export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () => void }) {
   const tools = useTools()
-  useStore(preferences)
+  const watchOnly = useWatchOnly()
+  const picker = useRef<HTMLInputElement>(null)
+  const [failure, setFailure] = useState<string>()
   const query = useQuery({
     queryKey: ['tracks', file],
     queryFn: async ({ signal }) => {
@@ -39,70 +50,96 @@ export function TracksDialog({ file, onClose }: { file: MediaFile; onClose: () =
     },
     gcTime: 0,
   })
-  const saved = useRef<Promise<unknown>>(undefined)
-  /** The plan of an episode shows the choice, once the server has it. */
-  function save(choice: Promise<void>) {
-    saved.current = Promise.all([saved.current, choice.catch(toastError)])
-    if (isOfSeries(file)) void saved.current.then(() => query.refetch())
+  const plan = query.data?.plan
+  /** The next plan shows the choice. */
+  async function save(choice: Promise<void>) {
+    await choice.catch((error: unknown) => setFailure(errorLine(error)))
+    await query.refetch()
   }
-  async function play() {
-    await saved.current
-    tools.go(addressOf({ type: 'file', file }))
+  function choose(choice: Promise<void>) {
+    setFailure(undefined)
+    void save(choice)
   }
   return (
-    <Dialog
-      title={file.label}
-      onClose={onClose}
-      onSubmit={() => void play()}
-      actions={
-        <>
-          <Button onClick={onClose}>{commonTexts.close}</Button>
-          <Button look="primary" type="submit">
-            {playerTexts.play}
-          </Button>
-        </>
-      }
-    >
-      <Answered query={query}>
-        {({ audio, subtitles, plan }) => (
-          <div className={styles.form}>
-            <p className={styles.text}>
-              {isOfSeries(file) ? texts.keptForSeries : texts.keptForFolder}
-            </p>
-            {audio.some((track) => track.playable) && (
+    <>
+      <Dialog
+        title={file.label}
+        onClose={onClose}
+        onSubmit={() => tools.go(addressOf({ type: 'file', file }))}
+        actions={
+          <>
+            <Button onClick={onClose}>{commonTexts.close}</Button>
+            <Button look="primary" type="submit">
+              {playerTexts.play}
+            </Button>
+          </>
+        }
+      >
+        <Answered query={query}>
+          {({ audio, subtitles }) => (
+            <div className={styles.form}>
+              <p className={styles.text}>
+                {file.work?.kind === 'series' ? choiceTexts.keptForSeries : choiceTexts.keptForFilm}
+              </p>
+              {audio.some((track) => track.playable) && (
+                <div>
+                  <p className={styles.label}>{texts.audio}</p>
+                  <Choice
+                    label={texts.audio}
+                    options={audio
+                      .filter((track) => track.playable)
+                      .map((value) => ({ value, text: value.label }))}
+                    value={chosenAudio(audio, plan)}
+                    onChange={(track) =>
+                      track && choose(chooseTracks(file, { audio: track.number }))
+                    }
+                  />
+                </div>
+              )}
               <div>
-                <p className={styles.label}>{texts.audio}</p>
-                <Choice
-                  label={texts.audio}
-                  options={audio
-                    .filter((track) => track.playable)
-                    .map((value) => ({ value, text: value.label }))}
-                  value={chosenAudio(file, audio, plan)}
-                  onChange={(track) => track && save(chooseAudio(file, track))}
-                />
+                <p className={styles.label}>{texts.subtitles}</p>
+                {subtitles.length === 0 ? (
+                  <p>{choiceTexts.noSubtitles}</p>
+                ) : (
+                  <Choice
+                    label={texts.subtitles}
+                    options={[undefined, ...subtitles].map((value) => ({
+                      value,
+                      text: value?.label ?? texts.off,
+                    }))}
+                    value={plannedSubtitle(subtitles, plan)}
+                    onChange={(track) => choose(chooseSubtitle(file, track))}
+                  />
+                )}
               </div>
-            )}
-            <div>
-              <p className={styles.label}>{texts.subtitles}</p>
-              {subtitles.length === 0 ? (
-                <p>{texts.noSubtitles}</p>
-              ) : (
-                <Choice
-                  label={texts.subtitles}
-                  options={[undefined, ...subtitles].map((value) => ({
-                    value,
-                    text: value?.label ?? texts.off,
-                  }))}
-                  value={chosenSubtitle(file, subtitles, plan)}
-                  onChange={(track) =>
-                    save(chooseSubtitle(file, track, plannedSubtitle(subtitles, plan)))
-                  }
-                />
+              {plan?.can_add_subtitles && !watchOnly && (
+                <div>
+                  <Button
+                    onClick={() => {
+                      setFailure(undefined)
+                      picker.current?.click()
+                    }}
+                  >
+                    {texts.add}
+                  </Button>
+                </div>
               )}
             </div>
-          </div>
+          )}
+        </Answered>
+        {failure && (
+          <p role="alert" className={styles.error}>
+            {failure}
+          </p>
         )}
-      </Answered>
-    </Dialog>
+      </Dialog>
+      <AddSubtitles
+        film={file}
+        refused={plan && !plan.can_add_subtitles}
+        picker={picker}
+        onAdded={(id) => save(chooseSubtitle(file, { file: id }))}
+        onFailure={setFailure}
+      />
+    </>
   )
 }

@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Captions, Check, Heart, RotateCcw } from 'lucide-react'
+import { lazy, Suspense } from 'react'
 import { buttonClass, IconButton } from '@/components/ui/button'
 import { Meter } from '@/components/ui/meter'
 import { Page } from '@/components/ui/page'
@@ -26,6 +27,12 @@ import { RelatedWorks } from './related-works'
 import { WorkHeader } from './work-header'
 import styles from './banner.module.css'
 import pageStyles from './work-page.module.css'
+
+// The page is complete without this part.
+const FilmDrop = lazy(async () => ({
+  default:
+    (await import('../dialogs/tracks-dialog').catch(() => undefined))?.FilmDrop ?? (() => null),
+}))
 
 /** A film with its versions, its tracks and its extras. */
 export function FilmPage({ work, source }: { work: WorkDetails; source: Source }) {
@@ -60,6 +67,7 @@ export function FilmPage({ work, source }: { work: WorkDetails; source: Source }
         />
         <RelatedWorks work={work} />
       </Loaded>
+      <Suspense>{play && <FilmDrop file={play} />}</Suspense>
     </Page>
   )
 }
