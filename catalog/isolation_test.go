@@ -139,6 +139,8 @@ func testIsolation(t *testing.T, tc *catalogtest.Catalog) {
 			{"folder", func(id int32) error { _, err := tc.Keeps.Add(ctx, tc.B, athome.Target{Folder: id}); return err }},
 			{"keep", func(id int32) error { return tc.Keeps.Remove(ctx, tc.B, id, false) }},
 		},
+		"CheckAdding":       {{"folder", func(id int32) error { return tc.CheckAdding(ctx, tc.B, id) }}},
+		"NameForSubtitle":   {{"file", func(id int32) error { _, err := tc.NameForSubtitle(ctx, tc.B, id, "de", ".srt"); return err }}},
 		"BotFolders":        {{"folder", func(id int32) error { return tc.BotFolders.Set(ctx, tc.B, id) }}},
 		"WatchLogins":       {{"code", func(id int32) error { _, err := tc.AnswerCodeToWatch(ctx, id, tc.B, 47); return err }}},
 		"Apps":              {{"code", func(id int32) error { _, err := tc.Apps.Approve(ctx, id, tc.B, 0); return err }}},

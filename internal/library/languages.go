@@ -3,10 +3,12 @@ package library
 import (
 	"context"
 	"regexp"
+	"slices"
 
 	"github.com/teleplay/teleplay/internal/access"
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
+	"github.com/teleplay/teleplay/internal/slicesx"
 	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
@@ -18,12 +20,17 @@ func (l *Library) Languages(ctx context.Context, v access.Viewer) (playback.Lang
 	return l.o.Catalog.Languages.Of(ctx, v.Watcher())
 }
 
-// LanguagesFor returns the languages of a viewer, with the choice for the series of a film.
+// LanguagesFor returns the languages of a viewer, with the choice for a film or for its series.
 func (l *Library) LanguagesFor(ctx context.Context, v access.Viewer, film teleplay.File) (playback.Languages, error) {
 	languages, err := l.Languages(ctx, v)
-	if series := seriesOf(film); err == nil && series != 0 && v.Link == nil {
+	if err != nil || v.Link != nil {
+		return languages, err
+	} else if series := seriesOf(film); series != 0 {
 		languages.Series, err = l.o.Catalog.Languages.OfSeries(ctx, v.Watcher(), series)
+		return languages, err
 	}
+	chosen, err := l.o.Catalog.Languages.OfFilm(ctx, v.Watcher(), film.ID, 0)
+	languages.Series = chosen.Tracks
 	return languages, err
 }
 
@@ -45,6 +52,12 @@ func (l *Library) chooseSubtitle(
 	ctx context.Context, v access.Viewer, film teleplay.File, f facts.Facts, languages playback.Languages, audio int,
 ) (track int, file int32, err error) {
 	ids, described, err := l.subtitleFiles(ctx, v, film)
+	if chosen := languages.Series.Subtitle; err == nil && chosen != nil && chosen.Content != "" { // the file may have another name by now
+		contents, err := l.o.Catalog.Languages.Contents(ctx, ids)
+		if id, found := slicesx.Find(ids, func(id int32) bool { return slices.Contains(contents[id], chosen.Content) }); found || err != nil {
+			return playback.None, id, err
+		}
+	}
 	if track = playback.ChooseSubtitle(f, languages, audio, described...); track >= len(f.Subtitles) {
 		return playback.None, ids[track-len(f.Subtitles)], err
 	}

@@ -27,6 +27,7 @@ type Playback struct {
 	SubtitleFile int32 // the subtitle file beside the film that the viewer gets instead of a track; 0 = none
 	Skips        []skips.Skip
 	Damaged      bool
+	Remembered   playback.SeriesChoice
 }
 
 // Plan returns the playback of a file that the viewer may open.
@@ -83,7 +84,8 @@ func (l *Library) Plan(
 			w.Subtitle = playback.None
 		}
 	}
-	return Playback{Plan: playback.NewPlan(f, client, w, converters), Facts: f, Wish: w, SubtitleFile: subtitleFile, Skips: l.skipsOf(ctx, film, f)}, nil
+	plan := playback.NewPlan(f, client, w, converters)
+	return Playback{Plan: plan, Facts: f, Wish: w, SubtitleFile: subtitleFile, Skips: l.skipsOf(ctx, film, f), Remembered: languages.Series}, nil
 }
 
 // HeadStart reads ahead of a player that is starting a file from FileToSend. The position is that of Prepare.

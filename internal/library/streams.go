@@ -48,6 +48,7 @@ type Streams struct {
 	limits *limits.Set
 
 	subtitles, largeSubtitles limits.Slots // the subtitle files that are being converted
+	addedSubtitles            limits.Slots // one at a time, so that two do not get the same name
 	windows                   limits.Slots // the windows of subtitle tracks that are being read
 	chapters                  limits.Slots // the audio files whose chapters are being read
 	tracks                    recent.Map[trackKey, *embedded.Track]
@@ -75,6 +76,7 @@ func NewStreams(open func(string, teleplay.File, teleplay.Range) Stream, checker
 		limits:         limit,
 		subtitles:      make(limits.Slots, maxConversions),
 		largeSubtitles: make(limits.Slots, maxLargeSubtitles),
+		addedSubtitles: make(limits.Slots, 1),
 		windows:        make(limits.Slots, maxWindows),
 		chapters:       make(limits.Slots, maxChapterReads),
 		tracks:         recent.Map[trackKey, *embedded.Track]{Max: maxOpenTracks},

@@ -111,6 +111,8 @@ func unfilledSlots(srv *apitest.Server, user teleplay.User, method, path string,
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", fmt.Sprint(p.Value.Example))
 		case p.Value.In == "path":
 			path = strings.ReplaceAll(path, "{"+p.Value.Name+"}", "film.mp4")
+		case p.Value.Required && p.Value.Name == "name":
+			query = append(query, fmt.Sprint("name=", p.Value.Example))
 		case p.Value.Required:
 			query = append(query, p.Value.Name+"="+sampleValue(srv, s))
 		case p.Value.Name == "from_trash": // it needs an object in the trash; see TestTrashDeletesOnlyWhatIsInIt
@@ -138,6 +140,9 @@ func unfilledSlots(srv *apitest.Server, user teleplay.User, method, path string,
 					if p.method, p.header = method, header; header.Get("Upload-Offset") != "" || strings.Contains(path, "/pieces/") {
 						p.body = "four"
 						header.Set("Content-Type", pieceType)
+					} else if op.OperationID == "addSubtitle" {
+						p.body = oneCue("Hello")
+						header.Set("Content-Type", "application/octet-stream")
 					}
 					return p
 				})

@@ -49,6 +49,7 @@ var withoutIdempotencyKey = map[string]string{
 	"POST /api/keeps":                       "a repeated request returns the same keep",
 	"PUT /api/keeps/limit":                  "setting the current limit changes nothing",
 	"PATCH /api/files/{id}/tracks":          "choosing the chosen tracks changes nothing",
+	"POST /api/files/{id}/subtitles":        "a repeated request returns the same subtitle",
 	"PATCH /api/playback-settings":          "setting the current values changes nothing",
 	"PUT /api/language":                     "choosing the current language changes nothing",
 	"PUT /api/languages":                    "setting the current languages changes nothing",

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/teleplay/teleplay/internal/library"
@@ -87,6 +88,11 @@ func (languageRoutes) chooseTracks(ctx context.Context, q *request, id int32) er
 		Audio    *int   `json:"audio"`
 		Subtitle *int   `json:"subtitle"`
 		File     *int32 `json:"subtitle_file"`
+		Delay    *struct {
+			library.SubtitleDelay
+			Seconds *float64 `json:"seconds"`
+			File    *int32   `json:"subtitle_file"`
+		} `json:"delay"`
 	}
 	change := library.TrackChange{}
 	switch err := q.readBody(&in); {
@@ -101,10 +107,18 @@ func (languageRoutes) chooseTracks(ctx context.Context, q *request, id int32) er
 	case in.File != nil:
 		change.SubtitleFile = *in.File
 	}
-	change.Forget, change.Audio, change.Subtitle = in.Forget, in.Audio, in.Subtitle
-	if err := q.library().ChooseForSeries(ctx, q.viewer, id, change); err != nil {
-		return err
+	if d := in.Delay; d != nil {
+		switch {
+		case d.Seconds == nil || math.Abs(*d.Seconds) > 3600:
+			return invalidField("delay", "seconds must be a number from -3600 to 3600")
+		case (d.Track == nil) == (d.File == nil), d.Track != nil && (*d.Track < 0 || *d.Track > maxTrack), d.File != nil && *d.File < 1:
+			return invalidField("delay", "a delay must have either a subtitle from 0 to 99, or a subtitle_file")
+		case len([]rune(d.Timing)) > 64:
+			return invalidField("delay", "timing must have at most 64 characters")
+		}
+		change.Delay = &d.SubtitleDelay
+		change.Delay.Seconds, change.Delay.File = *d.Seconds, *cmp.Or(d.File, new(int32))
 	}
-	q.SetStatusCode(204)
-	return nil
+	change.Forget, change.Audio, change.Subtitle = in.Forget, in.Audio, in.Subtitle
+	return q.respondEmpty(q.library().ChooseTracks(ctx, q.viewer, id, change))
 }

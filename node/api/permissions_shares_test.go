@@ -32,6 +32,7 @@ var (
 		"PUT /api/bot-folder body folder_id", "PATCH /api/files/{id} body folder_id",
 		"POST /api/files/batch-move body folder_id", "DELETE /api/folders/{id} query move_files_to",
 		"POST /api/folders body parent_id", "PATCH /api/folders/{id} body parent_id", "POST /api/folders/batch-move body folder_id",
+		"POST /api/files/{id}/subtitles path id",
 	}
 )
 

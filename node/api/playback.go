@@ -8,6 +8,7 @@ import (
 	"github.com/teleplay/teleplay/internal/media/facts"
 	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/skips"
+	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/texts"
 	"github.com/teleplay/teleplay/node/api/internal/shapes"
 )
@@ -27,6 +28,11 @@ type playbackPlanJSON struct {
 	Advice         *string             `json:"advice"`
 	AdviceText     texts.Message       `json:"advice_text,omitzero"`
 	Skips          []skips.Skip        `json:"skips"`
+
+	Remembered    []string                `json:"remembered,omitempty"`
+	Delays        []library.SubtitleDelay `json:"delays,omitempty"`
+	OfferedDelays []library.SubtitleDelay `json:"offered_delays,omitempty"`
+	CanAdd        bool                    `json:"can_add_subtitles,omitempty"`
 }
 
 type videoTrackJSON struct {
@@ -92,7 +98,12 @@ func (rt convertedRoutes) getPlan(ctx context.Context, q *request, id int32) err
 	}
 	q.library().HeadStart(film, nil)
 	p, err := q.library().Plan(ctx, q.viewer, id, playback.ParseClient(can), choice, rt.converter.Converters(q.site()))
-	return q.respond(200, playbackPlan(p), err)
+	out := playbackPlan(p)
+	if err == nil && film.Kind == teleplay.Video {
+		out.CanAdd = q.library().CheckAddingSubtitles(ctx, q.viewer, film) == nil
+		out.Delays, out.OfferedDelays, err = q.library().Delays(ctx, q.viewer, film, p.Facts)
+	}
+	return q.respond(200, out, err)
 }
 
 func playbackPlan(p library.Playback) playbackPlanJSON {
@@ -124,6 +135,12 @@ func playbackPlan(p library.Playback) playbackPlanJSON {
 		Advice:         shapes.NullIfEmpty(p.Advice.String()),
 		AdviceText:     p.Advice,
 		Skips:          append([]skips.Skip{}, p.Skips...),
+	}
+	if p.Remembered.Audio != nil {
+		out.Remembered = []string{"audio"}
+	}
+	if p.Remembered.Subtitle != nil || p.Remembered.SubtitlesOff {
+		out.Remembered = append(out.Remembered, "subtitle")
 	}
 	if p.Damaged {
 		out.Probe = "damaged"

@@ -100,6 +100,7 @@ func (a *API) routes() []route {
 		r("GET", p("/api/files/{id}/cached"), authUser, access.Watch, Reads, withID(cached.getCached)),
 		r("GET", p("/api/files/{id}/keyframes"), authUser, access.Watch, Reads, withID(cached.getKeyframes)),
 		r("GET", p("/api/files/{id}/subtitles"), authUser, access.Watch, Reads, withID(tracks.listSubtitles)),
+		r("POST", p("/api/files/{id}/subtitles"), authUpload, access.Change, Writes, withID(addSubtitle)).withStreamedBody(),
 		r("GET", p("/api/files/{id}/subtitles/{track}"), authStream, access.Watch, Streams, nil).fromFile(a.streams, tracks.serveWindow).takesTickets(),
 		r("GET", p("/api/subtitles/{id}"), authUser, access.Watch, Reads, withID(tracks.serveSubtitle)),
 		r("GET", p("/api/subtitles/{id}/for/{film}"), authUser, access.Watch, Reads, withID(tracks.serveSubtitle)),

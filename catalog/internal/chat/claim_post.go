@@ -43,7 +43,7 @@ func claimNumber(t *store.Tx, stored teleplay.File, number int32) error {
 	if err := t.Entries().Replace(attached.ID, stored.ID); err != nil {
 		return err
 	}
-	for _, table := range []string{"favorites", "keeps"} {
+	for _, table := range []string{"favorites", "keeps", "film_choices"} {
 		if _, err := t.Exec(`UPDATE `+table+` SET file_id = $2 WHERE file_id = $1`, attached.ID, stored.ID); err != nil {
 			return err
 		}

@@ -19,8 +19,8 @@ func EpisodeOf(file string) string {
 		file, step, step/2)
 }
 
-// itemOf is like EpisodeOf, but also knows films, and tells parts apart. A first part stands for the whole.
-func itemOf(file string) string {
+// ItemOf is like EpisodeOf, but also knows films, and tells parts apart. A first part stands for the whole.
+func ItemOf(file string) string {
 	return fmt.Sprintf(`(CASE WHEN %[1]s.role IN ('version', 'part') THEN 'film' ELSE %[2]s END
 		|| CASE WHEN %[1]s.part > 1 THEN ' part ' || %[1]s.part ELSE '' END)`, file, EpisodeOf(file))
 }
@@ -34,7 +34,7 @@ func bestVersion(condition string) string {
 // passOn moves the entries of those files f among $1 that are deleted, to versions v that stay. Both are SQL conditions. It
 // prefers the same folder, because members and children may see no other.
 func (t Table) passOn(files []int32, deleted, stays string) error {
-	same := `v.work_id = f.work_id AND v.episode_number = f.episode_number AND ` + itemOf("v") + ` = ` + itemOf("f") + ` AND ` + stays
+	same := `v.work_id = f.work_id AND v.episode_number = f.episode_number AND ` + ItemOf("v") + ` = ` + ItemOf("f") + ` AND ` + stays
 	beside := bestVersion(same + ` AND coalesce(v.folder_id, 0) = coalesce(f.folder_id, 0)`)
 	next := `coalesce(` + beside + `, ` + bestVersion(same) + `)`
 	ofDeleted := t.Dialect.InList("e.file_id", "$1") + ` AND f.id = e.file_id AND ` + deleted
@@ -45,7 +45,7 @@ func (t Table) passOn(files []int32, deleted, stays string) error {
 	// A favourite file has no anchor, so it must not move out of its person's sight.
 	_, err := t.Exec(`UPDATE favorites AS o SET file_id = moved.next_id FROM (SELECT user_id, next_id, min(file_id) AS file_id FROM (
 			SELECT e.user_id, e.file_id, CASE WHEN e.user_id = f.user_id THEN `+next+` ELSE `+beside+` END AS next_id
-			FROM favorites e CROSS JOIN files f WHERE `+ofDeleted+` AND `+itemOf("f")+` IS NOT NULL) found GROUP BY 1, 2) moved
+			FROM favorites e CROSS JOIN files f WHERE `+ofDeleted+` AND `+ItemOf("f")+` IS NOT NULL) found GROUP BY 1, 2) moved
 		WHERE o.user_id = moved.user_id AND o.file_id = moved.file_id AND moved.next_id IS NOT NULL
 		AND NOT EXISTS (SELECT 1 FROM favorites has WHERE has.user_id = moved.user_id AND has.file_id = moved.next_id)`, sqldb.JSONList(files...))
 	return err
@@ -67,8 +67,8 @@ func (t Table) Outlive(files []int32) error {
 	if err := t.passOn(files, `true`, `NOT (`+in("v.id", "$1")+`)`); err != nil {
 		return err
 	}
-	_, err := t.Exec(`UPDATE list_entries AS e SET file_id = NULL, anchor_id = NULL, former_item = `+itemOf("f")+`, `+noteName+`
-		FROM files f CROSS JOIN works w WHERE `+in("e.file_id", "$1")+` AND f.id = e.file_id AND w.id = f.work_id AND `+itemOf("f")+` IS NOT NULL`,
+	_, err := t.Exec(`UPDATE list_entries AS e SET file_id = NULL, anchor_id = NULL, former_item = `+ItemOf("f")+`, `+noteName+`
+		FROM files f CROSS JOIN works w WHERE `+in("e.file_id", "$1")+` AND f.id = e.file_id AND w.id = f.work_id AND `+ItemOf("f")+` IS NOT NULL`,
 		sqldb.JSONList(files...))
 	return err
 }
@@ -87,7 +87,7 @@ func (t Table) followTrash(files []int32) error {
 
 // findVersions gives waiting entries files of these works.
 func (t Table) findVersions(ids []int32) error {
-	version := bestVersion(`v.work_id = w.id AND ` + itemOf("v") + ` = e.former_item`)
+	version := bestVersion(`v.work_id = w.id AND ` + ItemOf("v") + ` = e.former_item`)
 	_, err := t.Exec(`UPDATE list_entries AS e SET file_id = `+version+`, former_item = NULL, `+forgetName+` FROM works w
 		WHERE `+t.Dialect.InList("w.id", "$1")+` AND `+hasFormerName+` AND e.former_item IS NOT NULL AND `+version+` IS NOT NULL`, sqldb.JSONList(ids...))
 	return err

@@ -176,6 +176,9 @@ func (t *Tx) KeepChoices(from, to int32) error {
 		WHERE work_id = $1 ON CONFLICT DO NOTHING`, from, to); err != nil {
 		return err
 	}
+	if _, err := t.Exec(`UPDATE film_choices SET work_id = $2 WHERE work_id = $1`, from, to); err != nil {
+		return err
+	}
 	if err := t.Plays().Merge(from, to); err != nil {
 		return err
 	}

@@ -214,6 +214,9 @@ func (t *Tx) storeGrouping(owner int32, changes []placeChange, due []int32) erro
 	if err := t.Entries().Regrouped(slices.Sorted(maps.Keys(j.files)), slices.Sorted(maps.Keys(j.works))); err != nil {
 		return err
 	}
+	if err := t.followFilmChoices(slices.Sorted(maps.Keys(j.files)), slices.Sorted(maps.Keys(j.works))); err != nil {
+		return err
+	}
 	if err := j.followChoices(); err != nil {
 		return err
 	}

@@ -315,6 +315,9 @@ func (j *workJoiner) write(successors map[int32]*nameGroup) error {
 	if err := j.t.Plays().KeepNames(empty); err != nil {
 		return err
 	}
+	if err := j.t.keepNamesForFilmChoices(empty); err != nil {
+		return err
+	}
 	return j.t.UpdateRows(j.owner, empty, `DELETE FROM works`)
 }
 

@@ -76,7 +76,7 @@ func takeDoubt(t *store.Tx, user, file int32) (old int32, reason sources.Doubt, 
 }
 
 // replace moves an old file to the trash. The file gets its name and folder, its links, its correction and its age, and everybody's
-// playback positions, entries of lists, favourites and keeps, except those that the file has already.
+// playback positions, entries of lists, favourites, keeps, tracks and delays, except those that the file has already.
 func (r replacer) replace(id int32) error {
 	t := r.t
 	old, err := t.OwnFile(r.user, id)
@@ -96,7 +96,7 @@ func (r replacer) replace(id int32) error {
 		`UPDATE files AS f SET work_id = o.work_id, correction = o.correction FROM files o
 			WHERE o.id = $1 AND f.id = $2 AND f.user_id = o.user_id AND (o.correction IS NOT NULL OR f.role = '' AND o.role IN ('episode', 'special'))`,
 	}
-	for _, table := range []string{"favorites", "keeps"} {
+	for _, table := range []string{"favorites", "keeps", "film_choices"} {
 		statements = append(statements, `UPDATE `+table+` SET file_id = $2
 			WHERE file_id = $1 AND user_id NOT IN (SELECT user_id FROM `+table+` WHERE file_id = $2)`)
 	}

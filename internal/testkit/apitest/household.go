@@ -133,7 +133,8 @@ func (h *Household) Rows(except int32) (all []string) {
 	for _, table := range read(`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('lease', 'given_ids')`) {
 		query := "SELECT * FROM " + table
 		switch table {
-		case "plays", "watch_progress", "favorites", "playlists", "list_entries", "languages", "series_choices", "playback_settings", "app_settings", "events":
+		case "plays", "watch_progress", "favorites", "playlists", "list_entries", "languages", "series_choices", "film_choices",
+			"playback_settings", "app_settings", "events":
 			query += fmt.Sprint(" WHERE user_id <> ", except)
 		case "users": // the other columns count events
 			query = fmt.Sprintf("SELECT id, telegram_id, first_name, auth_version, pin_hash, CASE WHEN id <> %d THEN text_language END FROM users", except)

@@ -47,11 +47,20 @@ func HidePiece(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	if h.ContentLength() == -1 {
 		h.Set(headerLength, "") // fasthttp would otherwise return a trailer of this name, which the client has written
 	}
-	if length := h.ContentLength(); (length > 0 || length == -1) && isBelowUploads(h) && (h.IsPatch() || h.IsPut() || OverriddenMethod(h) == "PATCH") {
+	if length := h.ContentLength(); (length > 0 || length == -1) && isPiece(h) {
 		h.Set(headerLength, strconv.Itoa(length))
 		h.SetContentLength(0)
 	}
 	return fasthttp.RequestConfig{}
+}
+
+// isPiece is also true for an added subtitle, which is a whole upload.
+func isPiece(h *fasthttp.RequestHeader) bool {
+	if isBelowUploads(h) {
+		return h.IsPatch() || h.IsPut() || OverriddenMethod(h) == "PATCH"
+	}
+	path, _, _ := bytes.Cut(h.RequestURI(), []byte("?"))
+	return h.IsPost() && bytes.HasPrefix(path, []byte("/api/files/")) && bytes.HasSuffix(path, []byte("/subtitles"))
 }
 
 // OverriddenMethod returns the method that a client of tus means with a POST, or "".
