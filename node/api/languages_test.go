@@ -73,7 +73,7 @@ func TestTracksAreRememberedForEachPersonAndSeries(t *testing.T) {
 	srv.WantError(422, "invalid", choose(first, `{"audio":-1}`))
 	single := add("Film (2020).mkv", film)
 	srv.WantStatus(204, choose(single, `{"audio":1}`))
-	wantPlan(bob, single, "0 null")
+	wantPlan(bob, single, "1 null")
 	srv.WantStatus(204, choose(later, `{"subtitle":-1}`))
 	wantPlan(bob, first, "1 null")
 	srv.WantStatus(204, choose(later, `{"forget":true}`))

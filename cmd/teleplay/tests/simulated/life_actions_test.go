@@ -36,13 +36,14 @@ func lifeActions() []lifeTopic {
 			{5, improveOriginal, 0}, {7, damageOriginal, 0}, {2, uploadFromOtherMachine, 0}, {5, decide, 0}, {3, renameOriginal, 0},
 			{6, watchFilm, inAny}, {7, addBetterVersion, 0}, {4, deleteVersion, inAny}, {4, lookShortly, inAny}, {2, dismiss, inAny},
 			{5, uploadEpisode, 0}, {1, awaitNews, 0}, {3, recutOriginal, 0}, {4, freeDisk, 0}, {3, renameDirectory, 0}, {4, feedSeries, 0},
+			{6, chooseTracks, 0},
 		}},
 		{"folders", []lifeAction{
 			{5, renameFile, inAny}, {8, moveFile, inAny}, {1, takeFromChild, inAny}, {1, addFolder, inAny}, {3, moveFolder, inMove | inLoss},
 			{1, share, inAny}, {2, endShare, inAny}, {3, trashFile, inAny}, {2, trashNFO, inAny}, {1, trashFolder, inMove | inLoss},
 			{3, rescueFile, inAny}, {2, rescueFolder, inAny}, {2, deleteForGood, inAny}, {1, letTrashExpire, 0},
 			{3, trashTitle, inAny}, {3, rescueDeletion, inAny},
-			{4, correct, inAny}, {4, rate, inMove | inLoss}, {3, chooseLanguage, 0}, {3, uploadTitle, inMove},
+			{4, correct, inAny}, {4, rate, inMove | inLoss}, {3, chooseLanguage, 0}, {3, uploadTitle, inMove}, {4, chooseTracks, 0},
 		}},
 	}
 }

@@ -53,6 +53,8 @@ func lifeChains() []lifeChain {
 			attachChannel, postedFilm, keepFile, takeFromChild, replacePostsFile),
 		chain("a new version has the former name of a rated film", 3,
 			uploadChildsFilm, storedFilm, rate, renameFile, addBetterVersion),
+		chain("chosen tracks outlast a better version, a rename and a restore", 3,
+			uploadChildsFilm, storedFilm, chooseTracks, replaceFocused, renameToFilm, backUp, loseMachine, wantTracks),
 		chain("a kept film gets another version, and loses the kept one", 3,
 			uploadChildsFilm, storedFilm, keepPoster, addBetterVersion, wantPosterAtHome, deleteFocused, wantPosterAtHome),
 		chain("the keep of an unnoticed last copy is narrowed, and its house leaves", 2,

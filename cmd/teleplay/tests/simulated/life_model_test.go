@@ -25,6 +25,7 @@ type lifeModel struct {
 	bySize          map[int64]*content // the newest content of each size
 	byDocument      map[int64]*content
 	places          map[lifePlaceKey]lifePlace
+	tracks          map[lifePlaceKey]lifeTracks
 	lists           []*lifeList       // of the adults and the child
 	languages       [3][]lifeLanguage // all their choices, the oldest first
 	keeps           []lifeKeep
@@ -50,7 +51,7 @@ type lifeModel struct {
 func newLifeModel() *lifeModel {
 	return &lifeModel{
 		opened: map[string]string{}, byAddress: map[string]*lifeFile{}, expectedFolders: map[int32]*expectedFolder{}, folderLinks: map[int32]string{},
-		bySize: map[int64]*content{}, byDocument: map[int64]*content{}, places: map[lifePlaceKey]lifePlace{},
+		bySize: map[int64]*content{}, byDocument: map[int64]*content{}, places: map[lifePlaceKey]lifePlace{}, tracks: map[lifePlaceKey]lifeTracks{},
 	}
 }
 

@@ -75,6 +75,7 @@ func (m *lifeModel) setPlace(a *adult, f *lifeFile, start int, watched bool) {
 
 // movePlaces is for a file that now belongs to another film or episode. The only version takes the place with it.
 func (m *lifeModel) movePlaces(from, to string, only bool) {
+	m.moveTracks(from, to, only)
 	for person := range 2 {
 		place, played := m.places[lifePlaceKey{person, from}]
 		if !played || from == to {
@@ -95,6 +96,7 @@ func (m *lifeModel) followPlaces(before map[*lifeFile]lifeRow) {
 		old := before[f]
 		if old.trashed { // it takes its own progress back
 			m.doubtPlaces(func(p lifePlace) bool { return p.carried })
+			m.doubtTracks(func(chosen lifeTracks) bool { return chosen.carried })
 		}
 		hadOthers := slices.ContainsFunc(rows, func(r lifeRow) bool { return r.item == old.item && r.id != old.id && !r.trashed })
 		m.movePlaces(old.item, f.item, !old.trashed && !hadOthers)

@@ -15,6 +15,7 @@ var lifePromises = []func(*household){
 	keptBytesStay,
 	eachHouseKeepsItsFiles,
 	noPlaceIsLost,
+	noTracksAreLost,
 	adultsOpenTheirOwnAndSharedFiles,
 	childOpensWhatItsLimitsAllow,
 	postersKeepTheirAges,

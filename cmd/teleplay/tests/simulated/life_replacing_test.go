@@ -12,10 +12,10 @@ import (
 // People expect that an upload replaces unasked only what surely is a new version: an NFO file, or a film or an episode
 // with the same length, that still lies where its upload has put it. Otherwise both files stay, and nothing is left to decide.
 
-// withLength makes a video a Matroska file whose header states a length in seconds.
+// withLength makes a video a Matroska file whose header has tracks, and states a length in seconds.
 func withLength(video []byte, seconds float64) []byte {
 	const header = "\x1a\x45\xdf\xa3\x8b\x42\x82\x88matroska" + "\x18\x53\x80\x67\xff" + "\x15\x49\xa9\x66\x8b\x44\x89\x88"
-	copy(video, binary.BigEndian.AppendUint64([]byte(header), math.Float64bits(1000*seconds)))
+	copy(video, append(binary.BigEndian.AppendUint64([]byte(header), math.Float64bits(1000*seconds)), matroskaTracks...))
 	return video
 }
 

@@ -286,6 +286,7 @@ func (h *household) adoptRestored(since int, quiet bool) {
 		}
 	}
 	h.doubtPlaces(func(p lifePlace) bool { return p.step >= since })
+	h.doubtTracks(func(chosen lifeTracks) bool { return chosen.step >= since })
 	h.forgetEntries(since)
 	h.forgetLanguages(since)
 	h.doubtLinks(func(l *lifeLink) bool { return l.step >= since })
