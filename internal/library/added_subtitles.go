@@ -33,7 +33,7 @@ var (
 
 var (
 	errNoCues     = teleplay.Fail(teleplay.ErrInvalid, "", "This file has no subtitles that can be shown. Choose another file.")
-	errLargeAdded = teleplay.Fail(teleplay.ErrInvalid, "too_large", ErrLargeSubtitle.Detail)
+	errLargeAdded = teleplay.Fail(teleplay.ErrInvalid, "too_large", "A subtitle file can have 8 MiB, or 64 MiB if it is ASS or SSA.")
 	errNotListed  = teleplay.Fail(teleplay.ErrUnavailable, "", "The subtitles are stored, but the film does not list them yet. Look again in a minute.")
 )
 

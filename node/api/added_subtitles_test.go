@@ -127,7 +127,7 @@ func TestWhoAddsSubtitles(t *testing.T) {
 	srv := newTestServer(t, apitest.JapaneseFilms)
 	ada, bob, folder := srv.Login(srv.Ada).AccessToken, srv.Login(srv.Bob).AccessToken, srv.ShareWithBob()
 	film := srv.Add(srv.Ada, teleplay.File{Name: "Boat (2020).mkv", Folder: folder}).ID
-	kid := srv.AddProfile(ada, map[string]any{"name": "Kim", "child": true, "folder_ids": []int32{folder}})
+	kid := srv.AddProfile(ada, map[string]any{"name": "Kim", "folder_ids": []int32{folder}})
 	child := srv.SwitchTo(srv.Login(srv.Ada).AccessToken, kid, "").AccessToken
 	for _, token := range []string{bob, child, srv.LoginWithScope(srv.Ada, teleplay.ScopeWatch).AccessToken} {
 		srv.WantFields(token, apitest.PlanPath(film), "can_add_subtitles", "null")
