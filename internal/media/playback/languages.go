@@ -22,7 +22,7 @@ type Languages struct {
 	Audio, Subtitles []string
 	Mode             SubtitleMode
 	Narration, Deaf  bool         // the person prefers tracks with these purposes
-	Series           SeriesChoice // for an episode
+	Series           SeriesChoice // for this film, or for its series
 }
 
 // SubtitleMode says when a person wants subtitles. Forced subtitles are shown in each mode.
