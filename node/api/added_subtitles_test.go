@@ -115,7 +115,8 @@ func TestWrongSubtitlesAreNotAdded(t *testing.T) {
 	large := addingCall(token, film, "Boat.de.srt", "", oneCue("Hello")+strings.Repeat(" ", subtitle.MaxSize))
 	srv.WantError(413, "too_large", large)
 
-	chunked := check.Must(http.NewRequestWithContext(t.Context(), "POST", "http://"+srv.Addr+large.Path, io.MultiReader(strings.NewReader(large.Body.(string)))))(t)
+	withoutLength := io.MultiReader(strings.NewReader(large.Body.(string)))
+	chunked := check.Must(http.NewRequestWithContext(t.Context(), "POST", "http://"+srv.Addr+large.Path, withoutLength))(t)
 	chunked.Header.Set("Authorization", "Bearer "+token)
 	response := check.Must(srv.Client.Do(chunked))(t)
 	defer response.Body.Close()

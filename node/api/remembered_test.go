@@ -88,7 +88,8 @@ func TestDelayIsOfferedForTheNextEpisode(t *testing.T) {
 	const fields = "remembered delays offered_delays"
 	srv.WantStatus(204, choosingCall(token, episodes[0], `{"delay":{"subtitle_file":%d,"seconds":-2}}`, files[0]))
 	srv.WantStatus(204, choosingCall(token, episodes[0], `{"delay":{"subtitle":1,"seconds":4}}`))
-	srv.WantFields(token, apitest.PlanPath(episodes[1]), fields, fmt.Sprintf(`null null [{"seconds":4,"subtitle":1},{"seconds":-2,"subtitle_file":%d}]`, files[1]))
+	srv.WantFields(token, apitest.PlanPath(episodes[1]), fields,
+		fmt.Sprintf(`null null [{"seconds":4,"subtitle":1},{"seconds":-2,"subtitle_file":%d}]`, files[1]))
 	srv.WantFields(token, apitest.PlanPath(episodes[3]), fields, "null null null")
 
 	srv.WantStatus(204, choosingCall(token, episodes[1], `{"delay":{"subtitle_file":%d,"seconds":0}}`, files[1]))

@@ -16,8 +16,8 @@ func chooseForFilm(t *testing.T, tc *catalogtest.Catalog, user int32, f teleplay
 	check.OK(t, tc.Languages.SetDelay(t.Context(), user, f.ID, 6000, playback.NamedDelay{Delay: playback.Delay{Seconds: 2}}))
 }
 
-// wantChosen checks whether a file with a length has the tracks and the delay of chooseForFilm.
-func wantChosen(t *testing.T, tc *catalogtest.Catalog, f teleplay.File, length float64, tracks, delay bool) {
+// wantRemembered checks whether a file with a length has the tracks and the delay of chooseForFilm.
+func wantRemembered(t *testing.T, tc *catalogtest.Catalog, f teleplay.File, length float64, tracks, delay bool) {
 	t.Helper()
 	c := check.Must(tc.Languages.OfFilm(t.Context(), tc.A, f.ID, length))(t)
 	if c.Tracks.SubtitlesOff != tracks || (len(c.Delays) > 0) != delay {
@@ -30,7 +30,7 @@ func TestChoicesFollowTheirFilm(t *testing.T) { catalogtest.Run(t, testChoicesFo
 func testChoicesFollowTheirFilm(t *testing.T, tc *catalogtest.Catalog) {
 	ctx := t.Context()
 	add := func(name string) teleplay.File { return tc.AddAt(t, tc.A, name) }
-	want := func(f teleplay.File) { t.Helper(); wantChosen(t, tc, f, 6000, true, true) }
+	want := func(f teleplay.File) { t.Helper(); wantRemembered(t, tc, f, 6000, true, true) }
 	first := add("IMG_0012.mkv")
 	chooseForFilm(t, tc, tc.A, first)
 	for _, name := range []string{"Pond (1999).mkv", "IMG_0013.mkv", "Boat (2020).mkv"} {
@@ -39,8 +39,8 @@ func testChoicesFollowTheirFilm(t *testing.T, tc *catalogtest.Catalog) {
 	}
 	second := add("Boat (2020) - 4K.mkv")
 	want(second)
-	wantChosen(t, tc, second, 7000, true, false)
-	wantChosen(t, tc, add("Pond (1999).mkv"), 6000, false, false)
+	wantRemembered(t, tc, second, 7000, true, false)
+	wantRemembered(t, tc, add("Pond (1999).mkv"), 6000, false, false)
 
 	check.OK(t, tc.TrashFile(ctx, tc.A, first.ID))
 	want(second)
@@ -53,19 +53,19 @@ func testChoicesFollowTheirFilm(t *testing.T, tc *catalogtest.Catalog) {
 
 	check.OK(t, tc.PurgeFile(ctx, tc.A, second.ID))
 	check.OK(t, tc.Regroup(ctx))
-	wantChosen(t, tc, add("Reef (1950).mkv"), 6000, false, false)
+	wantRemembered(t, tc, add("Reef (1950).mkv"), 6000, false, false)
 	third := add("Reef (2021) - 8K.mkv")
 	want(third)
 	tc.RenameTo(t, third, "Shore (2021).mkv")
 	want(third)
-	wantChosen(t, tc, add("Shore (2021)-trailer.mkv"), 6000, false, false)
+	wantRemembered(t, tc, add("Shore (2021)-trailer.mkv"), 6000, false, false)
 }
 
 func TestPartsShareOnlyTheirTracks(t *testing.T) {
 	catalogtest.RunOnSQLite(t, func(t *testing.T, tc *catalogtest.Catalog) {
 		first, second := tc.AddAt(t, tc.A, "Boat (2020) cd1.avi"), tc.AddAt(t, tc.A, "Boat (2020) cd2.avi")
 		chooseForFilm(t, tc, tc.A, first)
-		wantChosen(t, tc, second, 6000, true, false)
+		wantRemembered(t, tc, second, 6000, true, false)
 	})
 }
 
@@ -82,8 +82,8 @@ func testFilmChoicesAreBounded(t *testing.T, tc *catalogtest.Catalog) {
 	catalogtest.Exec(t, tc.OpenRaw(t), fmt.Sprintf(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 4998)
 		INSERT INTO film_choices (id, user_id, item, slot, length, choice) SELECT 100 + i, %d, '', '', 0, '{}' FROM n`, tc.A))
 	chooseForFilm(t, tc, tc.A, film)
-	wantChosen(t, tc, film, 6000, true, true)
-	wantChosen(t, tc, old, 6000, false, false)
+	wantRemembered(t, tc, film, 6000, true, true)
+	wantRemembered(t, tc, old, 6000, false, false)
 	check.Equal(t, rows(), 5002)
 	check.OK(t, tc.Profiles.Delete(t.Context(), tc.A, profile))
 	check.Equal(t, rows(), 5000)
