@@ -127,7 +127,7 @@ func hasCues(name string, data []byte) bool {
 		data, _ = subtitle.Shorten(bytes.NewReader(data)) // only reading can fail
 	}
 	text, err := subtitle.Decode(name, data)
-	return err == nil && bytes.Contains(subtitle.ToVTT(text, 0), []byte("-->"))
+	return err == nil && bytes.Contains(subtitle.Convert(text, subtitle.Options{}), []byte("-->"))
 }
 
 // subtitleWith returns the id of a film's subtitle with these bytes, or 0. A file that cannot be read does not count.
