@@ -73,7 +73,7 @@ func TestFilmChoicesAreBounded(t *testing.T) { catalogtest.Run(t, testFilmChoice
 
 func testFilmChoicesAreBounded(t *testing.T, tc *catalogtest.Catalog) {
 	old, film, profile := tc.AddAt(t, tc.A, "Pond (1999).mkv"), tc.AddAt(t, tc.A, "Boat (2020).mkv"), tc.NewProfile(t, tc.A, nil)
-	rows := func() int32 { return tc.StoredNumber(t, `SELECT count(*) FROM film_choices`) }
+	rows := func() int { return int(tc.StoredNumber(t, `SELECT count(*) FROM film_choices`)) }
 	for range 2 {
 		chooseForFilm(t, tc, profile, old)
 		chooseForFilm(t, tc, tc.A, old)
@@ -98,7 +98,8 @@ func TestSubtitleOfAnAttachedFilm(t *testing.T) {
 			check.OK(t, tc.SetReadsAs(t.Context(), films[i].ID, title+".mp4"))
 		}
 		name := check.Must(tc.NameForSubtitle(t.Context(), tc.A, films[0].ID, "de", ".srt"))(t)
-		tc.NewFile(t, tc.A, name, films[0].Folder)
+		added := tc.AddAt(t, tc.A, name)
+		check.Must(tc.ChangeFile(t.Context(), tc.A, added.ID, teleplay.FileChange{Folder: &films[0].Folder}))(t)
 		check.Equal(t, catalogtest.FileNames(check.Must(tc.Subtitles(t.Context(), tc.A, films[0].ID))(t)), []string{"Boat (2020).de.srt"})
 		check.Equal(t, len(check.Must(tc.Subtitles(t.Context(), tc.A, films[1].ID))(t)), 0)
 	})
