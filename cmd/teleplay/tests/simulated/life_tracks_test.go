@@ -27,7 +27,7 @@ type lifeTracks struct {
 }
 
 func (h *household) hasTracks(a *adult, f *lifeFile) bool {
-	return f.length > 0 && !f.damaged && h.sees(a, f) && !f.postLost && h.mustPlay(f)
+	return f.length > 0 && !f.damaged && !isDiscImage(f) && h.sees(a, f) && !f.postLost && h.mustPlay(f)
 }
 
 func (f *lifeFile) hasOwnSound() bool { return f.isFilm() || f.work == 0 }
