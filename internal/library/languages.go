@@ -30,7 +30,7 @@ func (l *Library) LanguagesFor(ctx context.Context, v access.Viewer, film telepl
 		return languages, err
 	}
 	chosen, err := l.o.Catalog.Languages.OfFilm(ctx, v.Watcher(), film.ID, 0)
-	languages.Series = chosen.Tracks
+	languages.Series, languages.NoSubtitles = chosen.Tracks, chosen.Tracks.SubtitlesOff
 	return languages, err
 }
 

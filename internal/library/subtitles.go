@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/teleplay/teleplay/internal/access"
+	"github.com/teleplay/teleplay/internal/media/facts"
+	"github.com/teleplay/teleplay/internal/media/playback"
 	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/works"
@@ -29,6 +31,11 @@ type Subtitle struct {
 	Label, Language string
 	Forced          bool
 	Styled          bool // its name says that it is ASS or SSA
+}
+
+// Purpose returns what the name of the file says that it is for.
+func (s Subtitle) Purpose() facts.Purpose {
+	return playback.PurposeOf(facts.Track{Language: s.Language, Title: s.Label})
 }
 
 // Subtitles returns the subtitles that can be converted to WebVTT, for a film from File. No two have the same label.
@@ -111,6 +118,20 @@ func (l *Library) SubtitleText(ctx context.Context, v access.Viewer, f teleplay.
 		return subtitle.Convert(text, o)
 	})
 	return body, o.Timing, err
+}
+
+// ChosenSubtitleText is SubtitleText for apps that cannot offer the original times. They get these if the viewer has chosen them elsewhere.
+func (l *Library) ChosenSubtitleText(ctx context.Context, v access.Viewer, f teleplay.File, film int32, o subtitle.Options) ([]byte, error) {
+	if file, err := l.File(ctx, v, film); err == nil { // SubtitleText reports a film that is missing
+		delays, _, err := l.Delays(ctx, v, file, l.StoredFacts(ctx, v, file))
+		if err != nil {
+			return nil, err
+		} else if slices.ContainsFunc(delays, func(d SubtitleDelay) bool { return d.File == f.ID && d.Original }) {
+			film = 0
+		}
+	}
+	text, _, err := l.SubtitleText(ctx, v, f, film, o)
+	return text, err
 }
 
 func (s *Streams) convertSubtitles(ctx context.Context, f teleplay.File, convert func(text string) []byte) ([]byte, error) {

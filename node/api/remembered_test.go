@@ -97,3 +97,35 @@ func TestDelayIsOfferedForTheNextEpisode(t *testing.T) {
 	srv.WantFields(token, apitest.PlanPath(episodes[2]), fields, `null null [{"seconds":3,"subtitle":1}]`)
 	srv.WantFields(token, apitest.PlanPath(episodes[0]), "delays.0.seconds delays.1.seconds offered_delays", "4 -2 null")
 }
+
+func TestEachVersionKeepsItsOwnDelay(t *testing.T) {
+	srv := newTestServer(t, twinTracks)
+	token := srv.Login(srv.Ada).AccessToken
+	var versions []int32
+	for i, name := range []string{"Boat (2020).mkv", "Boat (2020) - 4K.mkv"} {
+		versions = append(versions, srv.Add(srv.Ada, teleplay.File{Name: name, Duration: 6000}).ID)
+		srv.WantStatus(204, choosingCall(token, versions[i], `{"delay":{"subtitle":0,"seconds":%d}}`, i+1))
+	}
+	for i, film := range versions {
+		srv.WantFields(token, apitest.PlanPath(film), "delays.0.seconds", fmt.Sprint(i+1))
+	}
+}
+
+func TestOffHidesForcedSubtitlesOfAFilmButNotOfASeries(t *testing.T) {
+	srv := newTestServer(t, twinTracks)
+	token := srv.Login(srv.Ada).AccessToken
+	for name, stays := range map[string]bool{"Boat (2020).mkv": false, "Harbour S01E01.mkv": true} {
+		film := srv.Add(srv.Ada, teleplay.File{Name: name, Duration: 6000}).ID
+		forced := wantAdded(srv, token, film, "ja.forced.srt", "", oneCue("Hai")).ID
+		srv.WantStatus(204, choosingCall(token, film, `{"subtitle":-1}`))
+		srv.WantFields(token, apitest.PlanPath(film), "chosen_subtitle_file", map[bool]string{true: fmt.Sprint(forced), false: "null"}[stays])
+	}
+}
+
+func TestNamesTellThePurposeOfSubtitleFiles(t *testing.T) {
+	srv := newTestServer(t, twinTracks)
+	token, film := srv.Login(srv.Ada).AccessToken, srv.Add(srv.Ada, teleplay.File{Name: "Boat (2020).mkv"}).ID
+	wantAdded(srv, token, film, "de.srt", "", oneCue("Hallo"))
+	wantAdded(srv, token, film, "de.sdh.srt", "", oneCue("[Wind] Hallo"))
+	srv.WantFields(token, fmt.Sprintf("/api/files/%d/subtitles", film), "0.purpose 1.purpose", `null "deaf"`)
+}

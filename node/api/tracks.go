@@ -27,7 +27,8 @@ type subtitleJSON struct {
 	Forced   bool    `json:"forced"`
 	URL      string  `json:"url"`
 
-	LanguageName string `json:"language_name,omitempty"`
+	LanguageName string        `json:"language_name,omitempty"`
+	Purpose      facts.Purpose `json:"purpose,omitempty"`
 }
 
 // trackRoutes give the tracks, chapters and subtitles of films.
@@ -46,7 +47,7 @@ func subtitlesOf(ctx context.Context, q *request, film teleplay.File, base strin
 	for _, s := range list {
 		_, language := subtitle.Language(s.Language)
 		url := fmt.Sprintf("%s/subtitles/%d/for/%d", base, s.ID, film.ID)
-		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, url, language})
+		out = append(out, subtitleJSON{s.ID, s.Label, shapes.NullIfEmpty(s.Language), s.Forced, url, language, s.Purpose()})
 	}
 	return out, err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/teleplay/teleplay/catalog/internal/entries"
@@ -27,7 +28,7 @@ func (l Languages) OfFilm(ctx context.Context, user, film int32, length float64)
 }
 
 func filmChoices(t *store.Tx, user, film int32, length float64) (found playback.FilmChoices, err error) {
-	hasTracks := false
+	hasTracks, own := false, 0
 	_, err = store.List(t, func(s store.Scanner) (file int32, err error) {
 		var item, wanted, slot, choice string
 		var chosenLength float64
@@ -43,6 +44,8 @@ func filmChoices(t *store.Tx, user, film int32, length float64) (found playback.
 		}
 		if slot != "" && !isVersion {
 			found.OtherDelays = append(found.OtherDelays, d)
+		} else if slot != "" && file == film && progress.SameCut(chosenLength, length) { // versions of one cut can differ by seconds
+			found.Delays, own = slices.Insert(found.Delays, own, d), own+1
 		} else if slot != "" && progress.SameCut(chosenLength, length) {
 			found.Delays = append(found.Delays, d)
 		}

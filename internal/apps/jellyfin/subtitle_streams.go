@@ -79,7 +79,7 @@ func (s source) trackDelivery(n int, p *device.Profile, direct bool) (d delivery
 // subtitleFileStream describes subtitle file n beside the film.
 func (s source) subtitleFileStream(n int, p *device.Profile) mediaStream {
 	file := s.beside[n]
-	out := newStream("Subtitle", facts.Track{Language: file.Language, Forced: file.Forced})
+	out := newStream("Subtitle", facts.Track{Language: file.Language, Forced: file.Forced, Purpose: file.Purpose()})
 	out.DisplayTitle = file.Label
 	out.IsExternal, out.IsTextSubtitleStream, out.SupportsExternalStream = true, true, true
 	return s.withDelivery(out, n, textDelivery(p, file.Styled))

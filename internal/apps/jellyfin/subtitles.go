@@ -118,7 +118,7 @@ func sendSubtitleFile(ctx context.Context, q *request, id, film int32, w *subtit
 	if err != nil {
 		return err
 	}
-	text, _, err := q.Library().SubtitleText(ctx, q.Viewer, file, film, subtitle.Options{Styled: w.format.codec == "ass"})
+	text, err := q.Library().ChosenSubtitleText(ctx, q.Viewer, file, film, subtitle.Options{Styled: w.format.codec == "ass"})
 	if err == nil {
 		q.SendSubtitles(w.format.contentType, append(w.write(text), w.format.tail...))
 	}

@@ -32,7 +32,7 @@ func sendSubtitle(ctx context.Context, q request) error {
 	} else if !subtitle.IsText(f.Name) {
 		return teleplay.ErrNotFound
 	}
-	text, _, err := q.Library().SubtitleText(ctx, q.Viewer, f, film, subtitle.Options{})
+	text, err := q.Library().ChosenSubtitleText(ctx, q.Viewer, f, film, subtitle.Options{})
 	if err == nil {
 		q.SendSubtitles("text/vtt; charset=utf-8", text)
 	}

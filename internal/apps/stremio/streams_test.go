@@ -135,4 +135,10 @@ func TestSubtitlesFitTheirFilm(t *testing.T) {
 		t.Errorf("the listed address gives %.40q, and the one without a film %.40q", listed, original)
 	}
 	a.WantRaw(404, a.call("/subtitle/%d/for/%d/German.vtt", file.ID, srv.NewObject(srv.Bob, "file")))
+
+	srv.WantStatus(204, apitest.Call{
+		Method: "PATCH", Path: fmt.Sprintf("/api/files/%d/tracks", film.ID), Token: srv.Login(srv.Ada).AccessToken,
+		Body: fmt.Sprintf(`{"delay":{"subtitle_file":%d,"seconds":0,"original":true}}`, file.ID),
+	})
+	check.Equal(t, string(a.WantRaw(200, a.call("/subtitle/%d/for/%d/German.vtt", file.ID, film.ID))), original)
 }

@@ -92,7 +92,7 @@ func ChooseSubtitle(f facts.Facts, l Languages, audio int, files ...facts.Track)
 	for n, t := range files {
 		tracks = append(tracks, candidate{t, len(f.Subtitles) + n, 0})
 	}
-	if n := tracks.named(l.Series.Subtitle); n != None {
+	if n := tracks.named(l.Series.Subtitle); n != None || l.NoSubtitles {
 		return n
 	} else if l.Series.SubtitlesOff {
 		l.Mode = OnlyForced

@@ -16,6 +16,6 @@ type NamedDelay struct {
 // FilmChoices has what a person has chosen for one video. Its lists begin with the newest delay.
 type FilmChoices struct {
 	Tracks      SeriesChoice // unused for an episode
-	Delays      []NamedDelay // for this cut
+	Delays      []NamedDelay // for this cut, and first those for this file
 	OtherDelays []NamedDelay // for the other videos of its work
 }

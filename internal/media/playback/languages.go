@@ -23,6 +23,7 @@ type Languages struct {
 	Mode             SubtitleMode
 	Narration, Deaf  bool         // the person prefers tracks with these purposes
 	Series           SeriesChoice // for this film, or for its series
+	NoSubtitles      bool         // the person has turned off this film's subtitles, also the forced ones
 }
 
 // SubtitleMode says when a person wants subtitles. Forced subtitles are shown in each mode.

@@ -1592,7 +1592,7 @@ export interface Schemas {
     /** Forget the earlier choices first. */
     forget?: boolean | null
     audio?: number | null
-    /** A track inside the film; -1 = only forced subtitles. */
+    /** A track inside the film; -1 = none for a film, and only forced subtitles for a series. */
     subtitle?: number | null
     /** A subtitle file of the film. It goes before subtitle. */
     subtitle_file?: number | null
