@@ -99,7 +99,9 @@ func (p *prober) Probe(_ context.Context, f teleplay.File, background bool) (fac
 	return facts.Facts{
 		Container: "avi", Duration: 60, Tags: map[string]string{"title": "Probed"},
 		Video: []facts.Track{{Codec: "mpeg4", Width: 1080, Height: 1920, HDR: facts.HLG}},
-		Audio: []facts.Track{{Language: "ger", Channels: 2}, {Language: "pt-BR", Channels: 6}, {Language: "deu"}, {}, {Language: "eng", Purpose: facts.Commentary}},
+		Audio: []facts.Track{
+			{Language: "ger", Channels: 2}, {Language: "pt-BR", Channels: 6}, {Language: "deu"}, {}, {Language: "eng", Purpose: facts.Commentary},
+		},
 	}, nil
 }
 

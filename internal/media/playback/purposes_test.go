@@ -52,13 +52,15 @@ func TestPurposesDecideTheChoice(t *testing.T) {
 			tracks{plain, comment}, tracks{plain, deaf}, Languages{Series: SeriesChoice{Audio: NameOf(comment), Subtitle: NameOf(deaf)}}, 1, 1,
 		},
 		"a choice before the preferences": {
-			tracks{narrated, plain}, tracks{deaf, plain}, Languages{Narration: true, Deaf: true, Series: SeriesChoice{Audio: NameOf(plain), Subtitle: NameOf(plain)}}, 1, 1,
+			tracks{narrated, plain}, tracks{deaf, plain},
+			Languages{Narration: true, Deaf: true, Series: SeriesChoice{Audio: NameOf(plain), Subtitle: NameOf(plain)}}, 1, 1,
 		},
 		"a stored name without a purpose": {
 			tracks{plain}, tracks{plain, deaf}, Languages{Series: SeriesChoice{Subtitle: &TrackName{Language: "en", Title: "SDH"}}}, 0, 1,
 		},
 	} {
-		if audio, text := ChooseTracks(facts.Facts{Container: "mkv", Audio: c.audio, Subtitles: c.subtitles}, c.l); audio != c.wantAudio || text != c.wantSubtitle {
+		film := facts.Facts{Container: "mkv", Audio: c.audio, Subtitles: c.subtitles}
+		if audio, text := ChooseTracks(film, c.l); audio != c.wantAudio || text != c.wantSubtitle {
 			t.Errorf("%s: got audio %d and subtitle %d, want %d and %d", name, audio, text, c.wantAudio, c.wantSubtitle)
 		}
 	}

@@ -1589,7 +1589,7 @@ export interface Schemas {
   /** A field that is missing or null leaves its choice as it is. */
   ChooseTracks: {
     delay?: Schemas['SubtitleDelay']
-    /** Forget the earlier choices first. */
+    /** Forget the earlier choices of tracks first. Delays stay. */
     forget?: boolean | null
     audio?: number | null
     /** A track inside the film; -1 = none for a film, and only forced subtitles for a series. */
