@@ -66,7 +66,7 @@ internal fun Subtitles(engine: Media3Engine, preferences: Preferences, covered: 
             view.setStyle(CaptionStyleCompat(color, background, Color.TRANSPARENT, CaptionStyleCompat.EDGE_TYPE_OUTLINE, Color.BLACK, null))
             view.setApplyEmbeddedFontSizes(false)
             view.setFixedTextSize(TypedValue.COMPLEX_UNIT_DIP, height.value * SubtitleView.DEFAULT_TEXT_SIZE_FRACTION * preferences.subtitlePercent / 100)
-            view.setCues((own + fetched).withMargins().map { it.taller(growth) })
+            view.setCues((own + fetched).withMargins().map { it.withDirections().taller(growth) })
         }
     }
 }

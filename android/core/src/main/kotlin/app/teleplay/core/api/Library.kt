@@ -177,11 +177,14 @@ class Library(private val session: Session) {
 
     suspend fun subtitles(film: MediaFile): List<Subtitle> = if (film.fileType != FileType.Video) emptyList() else session.read("files/${film.id}/subtitles")
 
-    suspend fun bytes(subtitle: Subtitle): ByteArray = bytes("/api/subtitles/${subtitle.id}")
+    suspend fun text(subtitle: Subtitle): SubtitleText {
+        val (bytes, headers) = session.withToken { session.server.bodyAndHeaders(slowCall(subtitle.path), it) }
+        return SubtitleText(bytes, headers["subtitle-timing"].orEmpty())
+    }
 
-    /** The plans of all episodes of the series then have these tracks, on all devices. */
-    suspend fun chooseTracks(episode: Int, tracks: ChosenTracks) {
-        changing.withLock { session.send(Call("PATCH", "/api/files/$episode/tracks", body = json.encodeToJsonElement(tracks).jsonObject)) }
+    /** The plans of the film, or of all episodes of its series, then have these tracks on all devices. */
+    suspend fun chooseTracks(film: Int, tracks: ChosenTracks) {
+        changing.withLock { session.send(Call("PATCH", "/api/files/$film/tracks", body = json.encodeToJsonElement(tracks).jsonObject)) }
     }
 
     /** The server may have to read the film's head from Telegram first. */
@@ -252,8 +255,10 @@ class Library(private val session: Session) {
         return if (change is Change.Trash) Change.Restore(response.decode<Deleted>().ids) else null
     }
 
+    suspend fun bytes(path: String): ByteArray = session.send(slowCall(path))
+
     /** Only one node is asked at a time, because a second copy would slow down the first. */
-    suspend fun bytes(path: String): ByteArray = session.send(Call("GET", path, repeatable = false, timeoutMs = 60_000))
+    private fun slowCall(path: String) = Call("GET", path, repeatable = false, timeoutMs = 60_000)
 
     /** Returns the nodes in the house of the one that responds. An address of another house may belong to any device in this one. */
     suspend fun nodes(): List<String> {

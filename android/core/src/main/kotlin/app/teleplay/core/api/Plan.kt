@@ -2,7 +2,9 @@ package app.teleplay.core.api
 
 import app.teleplay.core.text.Text
 import app.teleplay.core.text.translated
+import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
+import kotlin.math.roundToInt
 import kotlin.math.roundToLong
 
 /** The number that stands for no track. */
@@ -11,9 +13,40 @@ const val NO_TRACK = -1
 /** What the user has chosen. Tracks are indexes into the lists of a [Plan], and [quality] is a height. The server chooses what is null. */
 data class Wish(val audio: Int? = null, val subtitle: Int? = null, val quality: Int? = null)
 
-/** What the user has chosen for a series: tracks of a [Plan], or the id of a [Subtitle]. What is null stays as it is. */
+/** What the user has chosen for a film or a series: tracks of a [Plan], or the id of a [Subtitle]. What is null stays as it is. */
 @Serializable
-data class ChosenTracks(val audio: Int? = null, val subtitle: Int? = null, val subtitleFile: Int? = null)
+data class ChosenTracks(val audio: Int? = null, val subtitle: Int? = null, val subtitleFile: Int? = null, val delay: SubtitleDelay? = null)
+
+/** How a profile shows a track of a [Plan], or a subtitle file. The delay holds only for the [Subtitle.timing] on which it was set. */
+@Serializable
+data class SubtitleDelay(
+    val seconds: Double,
+    val subtitle: Int? = null,
+    val subtitleFile: Int? = null,
+    val timing: String = "",
+    /** Whether the user wants the file's own times, and not those that the server has corrected. */
+    val original: Boolean = false,
+) {
+    val ms: Int get() = (seconds * 1_000).roundToInt()
+
+    fun isForSameSubtitles(other: SubtitleDelay) = subtitle == other.subtitle && subtitleFile == other.subtitleFile
+}
+
+/** Returns the delays with [newer] ones in place of those for the same subtitles. */
+internal fun List<SubtitleDelay>.updatedBy(newer: List<SubtitleDelay>) = filter { newer.none(it::isForSameSubtitles) } + newer
+
+/** What a track is for. An ordinary track has no purpose. */
+@Serializable
+enum class TrackPurpose {
+    @SerialName("commentary")
+    Commentary,
+
+    @SerialName("narration")
+    Narration,
+
+    @SerialName("deaf")
+    Deaf,
+}
 
 /** The ways in which this device can play a film, the cheapest first. */
 @Serializable
@@ -33,6 +66,11 @@ data class Plan(
     val video: PlanPicture? = null,
     val skips: List<Skippable> = emptyList(),
     val adviceText: Text? = null,
+    /** "audio" and "subtitle", if the profile has chosen them for this film or its series. */
+    val remembered: List<String> = emptyList(),
+    val delays: List<SubtitleDelay> = emptyList(),
+    /** What was set in another episode. */
+    val offeredDelays: List<SubtitleDelay> = emptyList(),
 ) {
     val shownAdvice: String? get() = advice?.let { translated(it, adviceText) }
     val durationMs: Long get() = (duration * 1_000).toLong()
@@ -72,6 +110,7 @@ data class PlanTrack(
     val forced: Boolean = false,
     /** Whether the track is in a file beside the film. Such tracks come last, and play only through the converter. */
     val external: Boolean = false,
+    val purpose: TrackPurpose? = null,
 ) {
     /** The server sends text subtitles by themselves. */
     val isText: Boolean get() = kind == "text"

@@ -5,6 +5,7 @@ import app.teleplay.core.text.inEnglish
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.withContext
 import kotlinx.serialization.json.JsonObject
+import okhttp3.Headers
 import okhttp3.HttpUrl.Companion.toHttpUrl
 import okhttp3.MediaType.Companion.toMediaType
 import okhttp3.Request
@@ -45,7 +46,9 @@ class Server(val http: Http, val nodes: Nodes, private val clock: Clock = Clock(
     }
 
     /** Returns the body of the response. */
-    suspend fun send(call: Call, token: String? = null): ByteArray {
+    suspend fun send(call: Call, token: String? = null): ByteArray = bodyAndHeaders(call, token).first
+
+    internal suspend fun bodyAndHeaders(call: Call, token: String?): Pair<ByteArray, Headers> {
         val key = UUID.randomUUID().toString() // the server runs a change once, even if it is sent again through another node
         return nodes.firstResponse(call.repeatable) { node ->
             val request = call.toRequest(node, token)
@@ -54,7 +57,7 @@ class Server(val http: Http, val nodes: Nodes, private val clock: Clock = Clock(
                 noteTime(response)
                 val source = response.body.source()
                 if (source.request(MAX_RESPONSE_BYTES)) throw Problem(Problem.Kind.Refused, inEnglish { t("The file is too large to show here.") })
-                source.readByteArray()
+                source.readByteArray() to response.headers
             }
         }
     }

@@ -13,7 +13,15 @@ data class Subtitle(
     val languageName: String? = null,
     val forced: Boolean = false,
     val rawType: String? = null,
+    val purpose: TrackPurpose? = null,
+    /** The path of the text with times that fit the film. Downloads of earlier apps have none. */
+    val url: String? = null,
+    /** How the server has corrected the times, or "" if it has not. Only a download has it here, because it arrives with the text. */
+    val timing: String = "",
+    /** Whether the player asks for the file's own times. */
+    val original: Boolean = false,
 ) {
+    val path: String get() = url?.takeUnless { original } ?: "/api/subtitles/$id"
     val mimeType: String get() = rawType ?: "text/vtt"
 
     /** The server's label begins with the language in English, which the menu shows in the viewer's language. */
@@ -24,6 +32,9 @@ data class Subtitle(
             return TrackName(language?.let(::languageCode), if (rest == "forced") TrackName.FORCED else rest.ifEmpty { null })
         }
 }
+
+/** The text of a subtitle file, with its [Subtitle.timing]. */
+class SubtitleText(val bytes: ByteArray, val timing: String)
 
 /** The codes and names of all languages, with the code of two letters for each. */
 internal val languageCodes: Map<String, String> by lazy {

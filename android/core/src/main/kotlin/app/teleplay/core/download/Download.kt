@@ -2,6 +2,7 @@ package app.teleplay.core.download
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.SubtitleText
 import app.teleplay.core.api.rawSubtitleOf
 import app.teleplay.core.stream.RangeReader
 import app.teleplay.core.text.Text
@@ -40,7 +41,7 @@ interface DownloadSource {
 
     suspend fun subtitles(film: MediaFile): List<Subtitle>
 
-    suspend fun bytes(subtitle: Subtitle): ByteArray
+    suspend fun text(subtitle: Subtitle): SubtitleText
 
     fun reader(file: MediaFile): RangeReader
 }

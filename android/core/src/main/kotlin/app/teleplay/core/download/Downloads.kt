@@ -32,7 +32,9 @@ class Downloads(
 
     fun path(id: Int) = File(directory, "$id.media")
 
-    fun subtitlePath(film: Int, subtitle: Int) = File(directory, "$film.$subtitle.subtitle")
+    /** Subtitles whose times were corrected have a second file with the original ones. */
+    fun subtitlePath(film: Int, subtitle: Subtitle) =
+        File(directory, "$film.${subtitle.id}." + if (subtitle.original && subtitle.timing.isNotEmpty()) "original" else "subtitle")
 
     /** Returns the download of a file if it is complete and not hidden. */
     fun finished(id: Int): Download? = find(id)?.takeIf { it.state == DownloadState.Done && !it.isHidden }
@@ -120,7 +122,7 @@ class Downloads(
                 update(id) { it.copy(stored = end) }
             }
         }
-        val subtitles = subtitlesOf(file).filter { downloadSubtitle(id, it) }
+        val subtitles = subtitlesOf(file).mapNotNull { downloadSubtitle(id, it) }
         update(id) { it.copy(state = DownloadState.Done, listedSubtitles = subtitles, rawSubtitles = emptyList()) }
     }
 
@@ -132,13 +134,16 @@ class Downloads(
         emptyList()
     }
 
-    /** Returns false if the subtitle file does not exist any more, or the server cannot read it. */
-    private suspend fun downloadSubtitle(film: Int, subtitle: Subtitle): Boolean = try {
-        subtitlePath(film, subtitle.id).writeBytes(source.bytes(subtitle))
-        true
+    /** Returns the subtitle with its timing, or null if the file does not exist any more, or the server cannot read it. */
+    private suspend fun downloadSubtitle(film: Int, listed: Subtitle): Subtitle? = try {
+        val text = source.text(listed)
+        val subtitle = listed.copy(timing = text.timing)
+        subtitlePath(film, subtitle).writeBytes(text.bytes)
+        if (text.timing.isNotEmpty()) subtitle.copy(original = true).let { subtitlePath(film, it).writeBytes(source.text(it).bytes) }
+        subtitle
     } catch (e: Problem) {
         if (e.kind != Problem.Kind.Gone && e.kind != Problem.Kind.Refused) throw e
-        false
+        null
     }
 
     private fun checkSpace(file: MediaFile, missing: Long) {

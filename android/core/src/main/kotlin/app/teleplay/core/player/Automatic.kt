@@ -24,6 +24,9 @@ private const val NEXT_BYTES_MS = 3_000
 private const val SLOW_MEASUREMENTS = 2
 private const val REMEMBERED_MS = 6 * 3_600_000L
 
+/** A busy converter is asked again after this time, and then after twice as long, because each try interrupts the film. */
+private const val FIRST_BUSY_PAUSE_MS = 60_000L
+
 /** What the quality "Automatic" knows about the open film. Rates are in bits a second. */
 data class Automatic(
     /** Whether the latest measurement was too slow for what plays. */
@@ -36,7 +39,9 @@ data class Automatic(
     val steppedUp: Boolean = false,
     /** The ids of the smaller versions that did not play. */
     val failedVersions: Set<Int> = emptySet(),
-    val converterFailed: Boolean = false,
+    /** Until this time, no converted quality is tried. */
+    val convertsAgainAt: Long = 0,
+    val busyPauseMs: Long = FIRST_BUSY_PAUSE_MS,
 )
 
 /** A file that plays as it is, or converted to a [height]. */
@@ -56,7 +61,7 @@ private val Playback.nodeHasNextBytes: Boolean get() = isCached(bufferedMs, buff
 private val Playback.needsOwnVersion: Boolean
     get() {
         val showsOwnSubtitles = ladder.plan?.run { (ladder.subtitle ?: chosenSubtitle) in subtitles.indices } == true
-        return versionIsChosen || (smaller == null && (showsOwnSubtitles || subtitleDelayMs != 0))
+        return versionIsChosen || (smaller == null && (showsOwnSubtitles || delays.orEmpty().any { it.ms != 0 }))
     }
 
 /** Compares the ways to play a film, at the speed that the user has chosen. */
@@ -69,7 +74,7 @@ private class Options(private val state: AppState, val playback: Playback, val a
 
     /** The original, its smaller versions and the converted qualities, in the order in which they are preferred. */
     private val all = listOf(asItIs(playback.file)) + smaller.map { asItIs(it.file) }.sortedByDescending { it.bitrate } +
-        qualities.filter { !automatic.converterFailed && it.bitrate < source.bitrate }
+        qualities.filter { state.now >= automatic.convertsAgainAt && it.bitrate < source.bitrate }
 
     /** What plays now. A picture that the device cannot decode is converted without a chosen quality. */
     val bitrate = qualities.find { it.height == ladder.quality }?.bitrate ?: ladder.step?.bitrate?.takeIf { it > 0 }?.times(speed) ?: source.bitrate
@@ -117,7 +122,7 @@ private fun AppState.optionsWhilePlaying(playback: Playback): Options? =
 internal fun playFrom(state: AppState, playback: Playback, source: MediaFile, height: Int?): Step {
     if (source.id == playback.source.id) return planAgain(state, playback, playback.ladder.copy(quality = height))
     val other = playback.copy(smaller = source.takeIf { it.id != playback.file.id }, subtitles = emptyList(), cached = emptyList(), keyframes = null)
-    return planAgain(state, other.copy(recovery = Recovery()), Ladder(quality = height))
+    return planAgain(state, other.copy(recovery = Recovery(), timings = emptyMap(), delays = null), Ladder(quality = height))
 }
 
 /** The rate of a slow line to this server, if one was measured in the last hours. */
@@ -162,10 +167,13 @@ internal fun lineChecked(state: AppState, playback: Playback, rate: Long): Step 
     return options.change(told, automatic.copy(steppedUp = true), better)
 }
 
-/** Takes back an automatic step that does not play, and does not try it again. It returns null if there is none. */
-internal fun undoStep(state: AppState, playback: Playback): Step? {
+/** Takes back an automatic step that does not play, or returns null if there is none. It is tried again only if the converter was [busy]. */
+internal fun undoStep(state: AppState, playback: Playback, busy: Boolean = false): Step? {
     val automatic = playback.automatic?.takeIf { playback.isSteppedDown } ?: return null
     val untold = state.copy(notice = null)
-    if (playback.ladder.quality != null) return playFrom(untold, playback.copy(automatic = automatic.copy(converterFailed = true)), playback.source, null)
+    if (playback.ladder.quality != null) {
+        val paused = automatic.copy(convertsAgainAt = if (busy) state.now + automatic.busyPauseMs else Long.MAX_VALUE, busyPauseMs = 2 * automatic.busyPauseMs)
+        return playFrom(untold, playback.copy(automatic = paused), playback.source, null)
+    }
     return playFrom(untold, playback.copy(automatic = automatic.copy(failedVersions = automatic.failedVersions + playback.source.id)), playback.file, null)
 }

@@ -17,6 +17,7 @@ import app.teleplay.core.state.Step
 import app.teleplay.core.state.handle
 import app.teleplay.core.state.mapContent
 import app.teleplay.core.state.step
+import app.teleplay.core.store.TrackKind
 import app.teleplay.core.text.sentences
 import app.teleplay.core.text.t
 import kotlin.math.abs
@@ -35,6 +36,8 @@ private const val SAME_PLACE_MS = 1_000
 /** Handles what the engine and the server report about the open file. */
 internal fun reduceResult(state: AppState, playback: Playback, event: PlayerEvent.Result): Step = when (event) {
     is PlayerEvent.Prepared -> if (playback.phase == Phase.Preparing) prepared(state, playback, event) else state.step()
+
+    is PlayerEvent.SubtitleRead -> state.withPlayback(playback.withTimingOf(event.subtitle)).step()
 
     is PlayerEvent.ChaptersFound -> state.withPlayback(playback.copy(serverChapters = event.chapters).withSkips(event.skips)).step()
 
@@ -90,21 +93,22 @@ internal fun AppState.passesSound(playback: Playback) =
 
 private fun prepared(state: AppState, before: Playback, event: PlayerEvent.Prepared): Step {
     val refreshed = if (before.smaller == null) before.copy(file = event.file) else before.copy(smaller = event.file)
-    val playback = refreshed.copy(subtitles = event.subtitles ?: before.subtitles)
     val planned = event.planned
+    val playback = state.withStoredDelays(refreshed.copy(subtitles = event.subtitles ?: before.subtitles), planned?.plan.takeIf { before.ladder.plan == null })
     val ladder = playback.ladder
     val choiceChanged = if (planned == null) ladder.outdated && ladder.plan != null else planned.wish != ladder.wish
     if (choiceChanged) return state.step(state.prepare(playback, reload = false))
     val plan = planned?.plan ?: return load(state, playback)
     val current = playback.copy(ladder = ladder.copy(plan = plan, outdated = false, busy = false)).withSkips(plan.skips)
     startLower(state, current)?.let { return it }
-    val choice = state.history.choiceFor(playback.file).let { if (playback.file.isEpisode) it.withoutSent() else it }
     val tracks = current.plannedTracks ?: return load(state, current)
-    val chosen = current.copy(ladder = tracks.withRemembered(choice))
+    val unsent = state.history.tracksFor(playback.file).withoutSent()
+    val ofEarlierApp = state.history.choiceFor(playback.file).withoutSent().only(TrackKind.entries - tracks.rememberedKinds)
+    val chosen = current.copy(ladder = tracks.withRemembered(unsent.orElse(ofEarlierApp)))
     if (chosen.ladder.outdated) return state.withPlayback(chosen).step(state.prepare(chosen, reload = false))
-    val subtitle = if (choice.subtitlesOff) NO_TRACK else chosen.ladder.subtitle.takeIf { choice.subtitle != null }
-    val store = tracks.storeOnServer(chosen.ladder.audio.takeIf { choice.audio != null }, subtitle).takeIf { choice.unsent != null }
-    return load(state, chosen).then { it.step(store) }
+    val subtitle = if (unsent.subtitlesOff) NO_TRACK else chosen.ladder.subtitle.takeIf { unsent.subtitle != null }
+    val store = tracks.storeOnServer(chosen.ladder.audio.takeIf { unsent.audio != null }, subtitle)
+    return load(state, chosen).then { Step(it, listOfNotNull(store) + it.unsentDelays(chosen)) }
 }
 
 internal fun load(state: AppState, before: Playback): Step {
@@ -116,7 +120,7 @@ internal fun load(state: AppState, before: Playback): Step {
     if (state.hidesFilm) return release(state.withPlayback(playback))
     state.displayBackAt(playback)?.let { return state.withPlayback(playback.copy(loadAt = it)).step() }
     val speed = state.history.choiceFor(playback.file).speed
-    val command = playback.run { Load(file, subtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) }
+    val command = playback.run { Load(file, wantedSubtitles, positionMs, playing, speed, recovery.software, state.passesSound(playback), version, durationMs) }
     return state.withPlayback(playback.copy(phase = Phase.Buffering, loadAt = null, queuedId = null)).step(
         command.copy(dolbyVision = state.preferences.dolbyVision, source = playback.source),
         EngineCommand.DelaySubtitles(playback.subtitleDelayMs),
@@ -173,7 +177,7 @@ private fun tracksFound(state: AppState, playback: Playback, tracks: Tracks): St
     if (tracks.undecodablePicture != null) return fail(state, found, Failure.Decoder(tracks.undecodablePicture, hasSoftwareDecoder = false, isPicture = true))
     if (tracks.lacksPicture && playback.isVideo && state.ladderAfter(found, Failure.Unreadable) != null) return fail(state, found, Failure.Unreadable)
     val planned = found.plannedTracks
-    val choice = state.history.choiceFor(playback.file)
+    val choice = state.history.run { tracksFor(playback.file).orElse(choiceFor(playback.file)) }
     // The engine would play another track instead, for example a commentary.
     val missing = (if (planned != null) planned.missingAudio else tracks.missingAudio(choice.audio))?.let { Failure.NoSound(it.format) }
     // A download that plays at all uses no mobile data.
@@ -239,7 +243,7 @@ private fun fail(state: AppState, playback: Playback, failure: Failure): Step {
         return fail(state, playback.copy(recovery = playback.recovery.reset()), Failure.NotConverted(message))
     }
     val lacksConverter = failure is Failure.NoConverter || failure is Failure.NotConverted || (failure is Failure.Upstream && failure.converterBusy)
-    if (lacksConverter) undoStep(state, playback)?.let { return it }
+    if (lacksConverter) undoStep(state, playback, busy = failure is Failure.Upstream)?.let { return it }
     withoutConverter(state, playback, failure)?.let { return it }
     val mayPass = playback.recovery.mayPass(failure, playback.positionMs)
     // Sound that the receiver refuses twice is first decoded here. The new plan converts it if the device has no decoder.

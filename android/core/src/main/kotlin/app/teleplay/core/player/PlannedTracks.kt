@@ -1,11 +1,15 @@
 package app.teleplay.core.player
 
 import app.teleplay.core.api.ChosenTracks
+import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlanTrack
+import app.teleplay.core.api.Subtitle
 import app.teleplay.core.api.languageCode
 import app.teleplay.core.state.ServerEffect
+import app.teleplay.core.store.History
 import app.teleplay.core.store.TrackChoice
+import app.teleplay.core.store.TrackKind
 import app.teleplay.core.store.TrackName
 
 /** Joins the tracks that the plan lists with those that the engine has found. A converted stream has one sound track, and no subtitles. */
@@ -28,7 +32,7 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
     val audio: List<Track> = plan.audio.mapIndexed { number, track ->
         val found = playback.tracks.audio.takeIf { direct }?.counterpart(plan.audio, number)?.takeIf { it.supported }
         val selected = if (direct) found?.selected == true else number == plan.chosenAudio
-        Track(found?.id, track.name, formatOf(track), selected, supported = found != null || unopened || plan.converts, number)
+        Track(found?.id, track.name, formatOf(track), selected, supported = found != null || unopened || plan.converts, number, purpose = track.purpose)
     }
 
     /** The film's tracks, then the files, then what only the engine has found, such as closed captions. */
@@ -39,7 +43,7 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
             val found = counterparts[number]?.takeIf { it.supported && (!track.isText || track.codec == "mov_text" || ladder.wantsPlan) }
             val selected = found?.selected ?: (number == if (track.isText) wantedSubtitle else ladder.burnt)
             val canShow = track.isText || (track.isPicture && (unopened || plan.steps.any { it.convertsPicture }))
-            Track(found?.id, track.name, "", selected, supported = found != null || canShow, number)
+            Track(found?.id, track.name, "", selected, supported = found != null || canShow, number, purpose = track.purpose)
         }
         val others = foundFiles + foundInFilm.filter { it.supported && it !in counterparts }
         inFilm + others.mapIndexed { index, track -> track.copy(number = inFilm.size + index) }
@@ -61,11 +65,25 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
         return select + listOfNotNull(hide, EngineCommand.FetchSubtitles(fetched))
     }
 
-    /** Returns the request that stores these numbers for the series, or null. The server stores nothing for other films. */
+    /** Returns the request that stores these numbers for the film or its series, or null. */
     fun storeOnServer(audio: Int? = null, subtitle: Int? = null): ServerEffect? {
         val file = subtitle?.let { playback.subtitles.getOrNull(it - plan.subtitles.size) }
         val tracks = ChosenTracks(audio, subtitle?.takeIf { it < plan.subtitles.size }, file?.id)
-        return ServerEffect.ChooseTracks(playback.source, tracks).takeIf { playback.file.isEpisode && tracks != ChosenTracks() }
+        return ServerEffect.ChooseTracks(playback.file, tracks, playback.source).takeIf { tracks != ChosenTracks() }
+    }
+
+    /** The kinds of tracks that the profile has chosen, on any device. */
+    val rememberedKinds: Set<TrackKind> get() = TrackKind.entries.filter { it.name.lowercase() in plan.remembered }.toSet()
+
+    /** The film's tracks and the files, also before the engine has found them. */
+    private val listedSubtitles: List<Track>
+        get() = subtitles.take(plan.subtitles.size) +
+            playback.subtitles.mapIndexed { index, file -> Track(null, file.name, "", number = plan.subtitles.size + index) }
+
+    /** Returns the names of the tracks that the server remembers. */
+    fun choiceOfServer(): TrackChoice {
+        val subtitle = listedSubtitles.nameAt(wantedSubtitle)
+        return TrackChoice(audio.nameAt(wantedAudio), subtitle, subtitlesOff = subtitle == null).only(rememberedKinds)
     }
 
     /** Returns the ladder with a choice that only this device knows. It is outdated if they need other steps. */
@@ -84,10 +102,19 @@ internal class PlannedTracks(private val playback: Playback, private val plan: P
             if (chosenFile?.value?.forced == true || plan.subtitles.getOrNull(plan.chosenSubtitle)?.forced == true) return null
             return plan.subtitles.indexOfFirst { it.forced && it.name.language == audio.getOrNull(wantedAudio)?.name?.language }
         }
-        val files = playback.subtitles.mapIndexed { index, file -> Track(null, file.name, "", number = plan.subtitles.size + index) }
+        if (choice.subtitle?.place != null) return listedSubtitles.matching(choice.subtitle)?.number
+        val files = listedSubtitles.drop(plan.subtitles.size)
         val (forced, whole) = subtitles.take(plan.subtitles.size).partition { plan.subtitles[it.number ?: 0].forced }
         return (files + whole + forced).matching(choice.subtitle)?.number
     }
+}
+
+/** Copies the tracks and the delays that the server remembers for a film. Those that it does not have yet stay. */
+internal fun History.withChoicesOf(plan: Plan, file: MediaFile, subtitles: List<Subtitle>): History {
+    val remembered = PlannedTracks(Playback(file, 0, ladder = Ladder(plan), subtitles = subtitles), plan).choiceOfServer()
+    val delayed = withDelays(file) { it.withThoseOfServer(plan.delays) }
+    if (remembered == TrackChoice()) return delayed
+    return delayed.withTracks(file) { it.withoutSent().orElse(remembered).orElse(it).copy(unsent = it.unsent.orEmpty()) }
 }
 
 /** The engine leaves out tracks whose codec it does not know. Then a track is recognised by its place among those of its language. */

@@ -4,6 +4,7 @@ import app.teleplay.core.api.FileType
 import app.teleplay.core.api.FileVersion
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.SubtitleDelay
 import app.teleplay.core.text.t
 import kotlin.random.Random
 
@@ -50,6 +51,11 @@ data class Playback(
     val frameRate: Float = 0f,
     /** The subtitle files beside the film. */
     val subtitles: List<Subtitle> = emptyList(),
+    /** The [Subtitle.timing] of each file that the engine has read, by its id. */
+    val timings: Map<Int, String> = emptyMap(),
+    /** The delays of the subtitles of [source]. They are null until it is prepared. */
+    val delays: List<SubtitleDelay>? = null,
+    /** The delay that the engine has. */
     val subtitleDelayMs: Int = 0,
     val recovery: Recovery = Recovery(),
     val stalls: Stalls = Stalls(),
@@ -114,7 +120,14 @@ data class Playback(
 
     /** The tracks among which the user chooses. */
     val audioTracks: List<Track> get() = plannedTracks?.audio ?: tracks.audio
-    val subtitleTracks: List<Track> get() = plannedTracks?.subtitles ?: tracks.subtitles
+    val subtitleTracks: List<Track>
+        get() = (plannedTracks?.subtitles ?: tracks.subtitles).mapIndexed { index, track ->
+            track.copy(purpose = track.purpose ?: subtitleFileAt(index)?.purpose)
+        }
+
+    /** The subtitle file at an index of [subtitleTracks], or null. */
+    internal fun subtitleFileAt(index: Int): Subtitle? =
+        subtitles.getOrNull(index - (ladder.plan?.takeIf { it.knowsTracks }?.subtitles?.size ?: (tracks.subtitles.size - subtitles.size)))
 
     val chapters: List<Chapter> get() = tracks.chapters.ifEmpty { serverChapters.orEmpty() }
 

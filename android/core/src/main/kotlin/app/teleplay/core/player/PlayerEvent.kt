@@ -72,6 +72,9 @@ sealed interface PlayerEvent : Event {
 
     data class DelaySubtitles(val byMs: Int) : PlayerEvent
 
+    /** Shows the subtitle file with its own times, or with those that the server has corrected. */
+    data class ChooseTiming(val original: Boolean) : PlayerEvent
+
     data class SetSpeed(val speed: Float) : PlayerEvent
 
     data class SetZoom(val zoom: Zoom) : PlayerEvent
@@ -99,6 +102,9 @@ sealed interface PlayerEvent : Event {
     data class Prepared(val file: MediaFile, val subtitles: List<Subtitle>?, val planned: Planned? = null) : SourceResult {
         override val fileId: Int get() = file.id
     }
+
+    /** The engine has got the text of a subtitle file, with this [Subtitle.timing]. */
+    data class SubtitleRead(override val fileId: Int, val subtitle: Subtitle) : SourceResult
 
     data class ChaptersFound(override val fileId: Int, val chapters: List<Chapter>, val skips: List<Skippable>) : Result
 

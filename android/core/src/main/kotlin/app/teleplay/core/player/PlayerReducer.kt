@@ -28,7 +28,7 @@ internal fun AppState.withPlayback(playback: Playback) = copy(playback = playbac
 
 internal fun AppState.withControls() = copy(playback = playback?.copy(controlsUntil = now + CONTROLS_MS))
 
-internal fun reducePlayer(state: AppState, event: PlayerEvent): Step = reduceEvent(state, event).then(::queueNextSong)
+internal fun reducePlayer(state: AppState, event: PlayerEvent): Step = reduceEvent(state, event).then(::queueNextSong).then(::followDelay)
 
 private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
     if (event is PlayerEvent.DisplayChanged) return displayChanged(state, event)
@@ -82,11 +82,13 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         PlayerEvent.ToggleRepeat -> state.withPlayback(playback.copy(queue = queue?.copy(repeats = !queue.repeats))).step()
 
-        is PlayerEvent.ChooseAudio -> chooseAudio(state.withChoice { it.withAudio(event.track.name) }, playback, event.track)
-            .then { it.step(playback.plannedTracks?.storeOnServer(audio = event.track.number)) }
+        is PlayerEvent.ChooseAudio -> {
+            val remembered = state.withTracks(playback) { it.withAudio(playback.audioTracks.nameOf(event.track)) }
+            chooseAudio(remembered, playback, event.track).then { it.step(playback.plannedTracks?.storeOnServer(audio = event.track.number)) }
+        }
 
         is PlayerEvent.ChooseSubtitle -> {
-            val remembered = state.withChoice { it.withSubtitle(event.track?.name) }
+            val remembered = state.withTracks(playback) { it.withSubtitle(event.track?.let(playback.subtitleTracks::nameOf)) }
             chooseSubtitle(remembered, playback, event.track)
                 .then { it.step(playback.plannedTracks?.storeOnServer(subtitle = event.track?.number ?: NO_TRACK)) }
         }
@@ -95,13 +97,12 @@ private fun reduceEvent(state: AppState, event: PlayerEvent): Step {
 
         is PlayerEvent.ChooseVersion -> chooseVersion(state, playback, event.version)
 
-        is PlayerEvent.DelaySubtitles -> {
-            val delay = playback.subtitleDelayMs + event.byMs
-            state.withPlayback(playback.copy(subtitleDelayMs = delay)).step(EngineCommand.DelaySubtitles(delay))
-        }
+        is PlayerEvent.DelaySubtitles -> delaySubtitles(state, playback, event.byMs)
+
+        is PlayerEvent.ChooseTiming -> chooseTiming(state, playback, event.original)
 
         is PlayerEvent.SetSpeed -> {
-            val changed = state.withChoice { it.copy(speed = event.speed) }
+            val changed = state.copy(history = state.history.withChoice(playback.file) { it.copy(speed = event.speed) })
             val needsOtherOutput = state.isTv && changed.passesSound(playback) != state.passesSound(playback)
             if (needsOtherOutput) planAgain(changed, playback) else changed.step(EngineCommand.SetSpeed(event.speed))
         }
@@ -161,7 +162,9 @@ internal fun pressMediaKey(state: AppState, key: Key): Step? {
 /** Closes the player's screen and the dialogs on it. */
 private fun AppState.closePlayer() = copy(stack = stack.takeWhile { it.screen != PlayerScreen })
 
-private fun AppState.withChoice(change: (TrackChoice) -> TrackChoice) = copy(history = playback?.let { history.withChoice(it.file, change) } ?: history)
+private fun AppState.withTracks(playback: Playback, change: (TrackChoice) -> TrackChoice) = copy(history = history.withTracks(playback.file, change))
+
+private fun List<Track>.nameOf(track: Track) = nameAt(indexOf(track)) ?: track.name
 
 private fun play(state: AppState, event: PlayerEvent.Play): Step {
     val (file, startMs, versionIsChosen) = event

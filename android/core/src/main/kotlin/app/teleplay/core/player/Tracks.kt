@@ -1,6 +1,7 @@
 package app.teleplay.core.player
 
 import app.teleplay.core.api.Skippable
+import app.teleplay.core.api.TrackPurpose
 import app.teleplay.core.store.TrackName
 
 /** [id] is the engine's name for the track, or null if only the server can deliver it. [format] is for people, such as "DTS 5.1". */
@@ -14,6 +15,7 @@ data class Track(
     val number: Int? = null,
     /** Whether the file marks it as its main track. */
     val isDefault: Boolean = false,
+    val purpose: TrackPurpose? = null,
 )
 
 data class Chapter(val startMs: Long, val title: String?) {
@@ -41,11 +43,18 @@ data class Tracks(
 ) {
     /** Returns the file's main sound track if the device cannot play it, unless the user has [chosen] one that it can play. */
     internal fun missingAudio(chosen: TrackName?): Track? =
-        (audio.find { it.isDefault } ?: audio.firstOrNull())?.takeIf { main -> !main.supported && audio.none { it.supported && it.name == chosen } }
+        (audio.find { it.isDefault } ?: audio.firstOrNull())?.takeIf { main -> !main.supported && audio.named(chosen).none { it.supported } }
 }
 
-/** Returns the track that the user has chosen in another episode: the one with the same name, or else with the same language. */
-internal fun List<Track>.matching(name: TrackName?): Track? {
-    val usable = filter { it.supported }
-    return usable.find { it.name == name } ?: usable.find { name?.language != null && it.name.language == name.language }
+/** Returns the name under which the track at [index] is remembered, or null if there is none. */
+internal fun List<Track>.nameAt(index: Int): TrackName? =
+    getOrNull(index)?.name?.let { name -> name.copy(place = take(index).count { it.name == name }.takeIf { named(name).size > 1 }) }
+
+private fun List<Track>.named(name: TrackName?): List<Track> {
+    val same = filter { it.name == name?.copy(place = null) }
+    return name?.place?.let(same::getOrNull)?.let { listOf(it) } ?: same
 }
+
+/** Returns the track that the user has chosen earlier: the one with the same name, or else with the same language. */
+internal fun List<Track>.matching(name: TrackName?): Track? =
+    named(name).find { it.supported } ?: find { it.supported && name?.language != null && it.name.language == name.language }

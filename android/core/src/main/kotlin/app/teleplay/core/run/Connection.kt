@@ -286,7 +286,7 @@ internal class Connection(login: StoredLogin, private val services: Services) {
             }
 
             is ServerEffect.ChooseTracks -> request {
-                orNull { library.chooseTracks(effect.episode.id, effect.tracks) }?.let { AccountEvent.TracksStored(effect.episode, effect.tracks) }
+                orNull { library.chooseTracks(effect.source.id, effect.tracks) }?.let { AccountEvent.TracksStored(effect.file, effect.tracks) }
             }
 
             is ServerEffect.FindNext -> request { PlayerEvent.NextFound(effect.file.id, files.next(effect.file)) }

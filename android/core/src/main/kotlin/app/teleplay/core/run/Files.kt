@@ -7,6 +7,7 @@ import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.Server
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.SubtitleText
 import app.teleplay.core.api.Wish
 import app.teleplay.core.api.cover
 import app.teleplay.core.api.orNull
@@ -24,7 +25,9 @@ import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.player.rememberedRate
 import app.teleplay.core.player.resumes
 import app.teleplay.core.player.toFailure
+import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppState
+import app.teleplay.core.state.Event
 import app.teleplay.core.state.ServerEffect
 import app.teleplay.core.store.Thumbnails
 import app.teleplay.core.stream.ConvertedFilm
@@ -48,6 +51,7 @@ import kotlinx.coroutines.flow.SharingStarted
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.stateIn
+import kotlinx.coroutines.isActive
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
@@ -66,9 +70,9 @@ internal class Files(
     private val source = object : DownloadSource {
         override suspend fun file(id: Int) = library.file(id).also { file -> setOfNotNull(file.thumbnail, file.cover).forEach { thumbnails.get(it) } }
 
-        override suspend fun subtitles(film: MediaFile) = library.subtitles(film)
+        override suspend fun subtitles(film: MediaFile) = library.subtitles(film).also { copyChoices(film, it) }
 
-        override suspend fun bytes(subtitle: Subtitle) = library.bytes(subtitle)
+        override suspend fun text(subtitle: Subtitle) = library.text(subtitle)
 
         override fun reader(file: MediaFile) = remote(file, "download")
     }
@@ -86,6 +90,17 @@ internal class Files(
     private var converting: ConvertedFilm? = null
 
     private fun remote(file: MediaFile, purpose: String = "play") = RemoteFile(file, server, services.clock) { library.ticket(file.id, purpose) }
+
+    /** Any thread may call this. The event is dropped if another profile has taken over. */
+    private fun send(event: Event) {
+        services.threads.main.launch { if (scope.isActive) services.dispatch(event) }
+    }
+
+    /** A download plays without a plan, so the device notes what the server remembers for it. */
+    private suspend fun copyChoices(film: MediaFile, subtitles: List<Subtitle>) {
+        val plan = if (film.fileType == FileType.Video) plan(film, Wish(), passthrough = false).plan else null
+        if (plan?.knowsTracks == true) send(AccountEvent.ChoicesFound(film, plan, subtitles))
+    }
 
     /** Returns [PlayerEvent.Prepared]. A film waits for its plan, and for its subtitles only if the server has sent a plan. */
     suspend fun prepare(request: ServerEffect.Prepare): PlayerEvent = coroutineScope {
@@ -157,7 +172,7 @@ internal class Files(
             ?: remote(file).let { Played(file, it, ConvertedFilm(file.id, server, it::ticket)) }
         val remote = played.remote
         lastPlayed = (lastPlayed - played + played).takeLast(2)
-        val meter = LineMeter(services.clock) { rate -> services.threads.main.launch { services.dispatch(PlayerEvent.LineMeasured(file.id, rate)) } }
+        val meter = LineMeter(services.clock) { rate -> send(PlayerEvent.LineMeasured(file.id, rate)) }
         val metered = RangeReader { from, to, sink -> meter.measure(sink) { remote.read(from, to, it) } }
         return object : Media {
             override fun open() =
@@ -168,11 +183,15 @@ internal class Files(
             override suspend fun subtitles(track: Int, fromMs: Long) = played.converted.subtitles(track, fromMs)
 
             override fun open(subtitle: Subtitle) = MemorySource {
-                val bytes = if (downloaded) downloads.subtitlePath(file.id, subtitle.id).readBytes() else blocking { library.bytes(subtitle) }
-                if (subtitle.rawType == null) bytes else subtitleToUtf8(bytes, subtitle.language ?: Locale.getDefault().language)
+                val text = if (downloaded) storedText(file, subtitle) else blocking { library.text(subtitle) }
+                send(PlayerEvent.SubtitleRead(file.id, subtitle.copy(timing = text.timing)))
+                if (subtitle.rawType == null) text.bytes else subtitleToUtf8(text.bytes, subtitle.language ?: Locale.getDefault().language)
             }
         }
     }
+
+    private fun storedText(film: MediaFile, subtitle: Subtitle) =
+        SubtitleText(downloads.subtitlePath(film.id, subtitle).readBytes(), if (subtitle.original) "" else subtitle.timing)
 
     /** Without the server, the next episode is only known if it was downloaded. */
     suspend fun next(file: MediaFile): MediaFile? = try {

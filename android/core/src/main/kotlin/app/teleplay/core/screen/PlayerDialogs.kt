@@ -2,13 +2,16 @@ package app.teleplay.core.screen
 
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.TrackPurpose
 import app.teleplay.core.api.shownLabel
 import app.teleplay.core.player.PlayerEvent
 import app.teleplay.core.player.SleepTimer
 import app.teleplay.core.player.Track
 import app.teleplay.core.player.Zoom
 import app.teleplay.core.player.isOver
+import app.teleplay.core.player.offeredDelayMs
 import app.teleplay.core.player.playableVersions
+import app.teleplay.core.player.shownDelay
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.AppState
 import app.teleplay.core.state.Dialog
@@ -25,9 +28,33 @@ import app.teleplay.core.text.t
 import app.teleplay.core.text.tIn
 import kotlin.math.abs
 
+private val TrackPurpose.title: String
+    get() = when (this) {
+        TrackPurpose.Commentary -> t("Commentary")
+        TrackPurpose.Narration -> t("Audio description")
+        TrackPurpose.Deaf -> t("For deaf people")
+    }
+
+/** Titles that name nothing but a purpose. */
+private val purposeTitle = Regex(
+    """\W*(sdh|cc|hi|hoh|hearing.impaired|ad|audio.description|descriptive(.audio)?|narration|(audio.)?commentary)\W*""",
+    RegexOption.IGNORE_CASE,
+)
+
+/** The title and the purpose of a track, without saying the same twice. */
+private fun Track.notes(): List<String?> {
+    val label = name.shownLabel
+    val use = purpose?.title
+    return when {
+        label == null || use == null -> listOf(label, use)
+        purposeTitle.matches(label) -> listOf(use)
+        else -> listOf(label, use.takeUnless { label.contains(it, ignoreCase = true) })
+    }
+}
+
 private fun List<Track>.items(choose: (Track) -> Event) = mapIndexed { index, track ->
     val language = track.name.language?.let(currentLanguage::nameOf)
-    val title = listOfNotNull(language, track.name.shownLabel).filter { it.isNotBlank() }.distinctBy { it.lowercase() }.joinFacts()
+    val title = (listOf(language) + track.notes()).filterNotNull().filter { it.isNotBlank() }.distinctBy { it.lowercase() }.joinFacts()
     val detail = if (track.supported) track.format else t("{format}: not supported", "format" to track.format)
     val shown = title.ifEmpty { t("Track {number}", "number" to index + 1) }
     Item(shown, choose(track).takeIf { track.supported }, "track $index", detail = detail, selected = track.selected)
@@ -42,17 +69,28 @@ data object SubtitlesDialog : Dialog {
     override fun page(state: AppState): Page {
         val tracks = state.playback?.subtitleTracks.orEmpty()
         val off = Item(tIn("subtitles", "Off"), PlayerEvent.ChooseSubtitle(null), "off", selected = tracks.none { it.selected })
-        val delay = Item(t("Delay"), AppEvent.Open(DelayDialog), "delay", detail = formatDelay(state))
-        val settings = if (tracks.isEmpty()) emptyList() else subtitleSettings(state.preferences) + delay
-        val advice = t("This film has none. Send the bot a file with the film's name and the ending .srt.").takeIf { tracks.isEmpty() }
-        return menuPage(t("Subtitles"), listOf(off) + tracks.items(PlayerEvent::ChooseSubtitle) + settings, advice)
+        val shown = state.playback?.shownDelay
+        val isCorrected = !shown?.timing.isNullOrEmpty()
+        val offered = state.playback?.offeredDelayMs
+        val times = listOf(
+            offered?.let { Item(t("Use the delay {delay}", "delay" to formatDelay(it)), PlayerEvent.DelaySubtitles(it), "offer") },
+            shown?.let { Item(t("Delay"), AppEvent.Open(DelayDialog), "delay", detail = formatDelay(it.ms)) },
+            Item(t("Use the original times"), PlayerEvent.ChooseTiming(original = true), "times").takeIf { isCorrected },
+            Item(t("Use the corrected times"), PlayerEvent.ChooseTiming(original = false), "times").takeIf { shown?.original == true },
+        )
+        val settings = if (tracks.isEmpty()) emptyList() else times + subtitleSettings(state.preferences)
+        val note = when {
+            tracks.isEmpty() -> t("This film has none. Send the bot a file with the film's name and the ending .srt.")
+            isCorrected -> t("The times were corrected to fit the film.")
+            shown?.original == true -> t("These are the original times of the file.")
+            else -> null
+        }
+        val offer = offered?.let { t("In another episode, these subtitles had a delay of {delay}.", "delay" to formatDelay(it)) }
+        return menuPage(t("Subtitles"), listOf(off) + tracks.items(PlayerEvent::ChooseSubtitle) + settings, sentences(note, offer).ifEmpty { null })
     }
 }
 
-private fun formatDelay(state: AppState): String {
-    val ms = state.playback?.subtitleDelayMs ?: 0
-    return t("{seconds} s", "seconds" to (if (ms < 0) "-" else "+") + currentLanguage.number(abs(ms) / 1e3, decimals = 2))
-}
+private fun formatDelay(ms: Int) = t("{seconds} s", "seconds" to (if (ms < 0) "-" else "+") + currentLanguage.number(abs(ms) / 1e3, decimals = 2))
 
 data object DelayDialog : Dialog {
     override fun page(state: AppState): Page {
@@ -60,7 +98,7 @@ data object DelayDialog : Dialog {
             val title = if (ms < 0) t("{seconds} s earlier", "seconds" to -ms / 1e3) else t("{seconds} s later", "seconds" to ms / 1e3)
             Item(title, PlayerEvent.DelaySubtitles(ms), "$ms", keepsDialog = true)
         }
-        return menuPage(t("Subtitle delay"), steps, formatDelay(state))
+        return menuPage(t("Subtitle delay"), steps, formatDelay(state.playback?.subtitleDelayMs ?: 0))
     }
 }
 

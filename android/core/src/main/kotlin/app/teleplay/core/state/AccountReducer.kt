@@ -3,6 +3,7 @@ package app.teleplay.core.state
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.originOf
 import app.teleplay.core.player.PlayerEvent
+import app.teleplay.core.player.withChoicesOf
 import app.teleplay.core.screen.HomeScreen
 import app.teleplay.core.screen.Information
 import app.teleplay.core.screen.LoginScreen
@@ -32,7 +33,9 @@ internal fun reduceAccount(state: AppState, event: AccountEvent): Step = when (e
 
     is AccountEvent.ServerChecked -> state.afterServerCheck(event.needsUpdate).step()
 
-    is AccountEvent.TracksStored -> state.copy(history = state.history.withChoice(event.episode) { it.afterSending(event.tracks) }).step()
+    is AccountEvent.TracksStored -> state.copy(history = state.history.afterSending(event.file, event.tracks)).step()
+
+    is AccountEvent.ChoicesFound -> state.copy(history = state.history.withChoicesOf(event.plan, event.file, event.subtitles)).step()
 
     is AccountEvent.Restored -> {
         val home = event.home?.let { Query.Home to Answer(it, null, version = -1) }

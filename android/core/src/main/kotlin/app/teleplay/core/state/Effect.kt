@@ -63,7 +63,8 @@ sealed interface ServerEffect : Effect {
     /** Finds the chapters and the skips of a file. */
     data class FindChapters(val file: MediaFile) : ServerEffect
 
-    data class ChooseTracks(val episode: MediaFile, val tracks: ChosenTracks) : ServerEffect
+    /** The numbers are those of [source], which is [file] or a smaller version of it. */
+    data class ChooseTracks(val file: MediaFile, val tracks: ChosenTracks, val source: MediaFile = file) : ServerEffect
 
     data class FindNext(val file: MediaFile) : ServerEffect
 

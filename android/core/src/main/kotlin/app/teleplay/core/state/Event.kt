@@ -4,9 +4,11 @@ import app.teleplay.core.api.Change
 import app.teleplay.core.api.ChosenTracks
 import app.teleplay.core.api.Content
 import app.teleplay.core.api.MediaFile
+import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlaybackSettings
 import app.teleplay.core.api.Query
 import app.teleplay.core.api.ServerAddress
+import app.teleplay.core.api.Subtitle
 import app.teleplay.core.download.Download
 import app.teleplay.core.screen.FolderScreen
 import app.teleplay.core.store.Account
@@ -87,7 +89,10 @@ sealed interface AccountEvent : Event {
     data class SettingsFound(val settings: PlaybackSettings) : AccountEvent
 
     /** The server has stored the tracks that were chosen for the series of this [episode]. */
-    data class TracksStored(val episode: MediaFile, val tracks: ChosenTracks) : AccountEvent
+    data class TracksStored(val file: MediaFile, val tracks: ChosenTracks) : AccountEvent
+
+    /** The plan of a film that was downloaded, which tells what the server remembers for it. */
+    data class ChoicesFound(val file: MediaFile, val plan: Plan, val subtitles: List<Subtitle>) : AccountEvent
 
     data class SetAutoplay(val on: Boolean) : AccountEvent
 

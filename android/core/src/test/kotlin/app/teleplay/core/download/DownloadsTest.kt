@@ -3,6 +3,7 @@ package app.teleplay.core.download
 import app.teleplay.core.api.MediaFile
 import app.teleplay.core.api.Problem
 import app.teleplay.core.api.Subtitle
+import app.teleplay.core.api.SubtitleText
 import app.teleplay.core.api.json
 import app.teleplay.core.screen.startDownloads
 import app.teleplay.core.stream.FileSource
@@ -39,7 +40,7 @@ private class NodeSource(private val origin: String, private val current: () -> 
 
     override suspend fun subtitles(film: MediaFile) = emptyList<Subtitle>()
 
-    override suspend fun bytes(subtitle: Subtitle) = error("the film has no subtitles")
+    override suspend fun text(subtitle: Subtitle) = error("the film has no subtitles")
 
     override fun reader(file: MediaFile) = remoteFile(file, listOf(origin))
 }
@@ -106,7 +107,7 @@ class DownloadsTest {
         val source = object : DownloadSource by NodeSource(node.origin, { node.file }) {
             override suspend fun subtitles(film: MediaFile) = listOf(Subtitle(2))
 
-            override suspend fun bytes(subtitle: Subtitle): ByteArray = throw Problem(Problem.Kind.Refused, "It has zero bytes.")
+            override suspend fun text(subtitle: Subtitle): SubtitleText = throw Problem(Problem.Kind.Refused, "It has zero bytes.")
         }
         val downloads = Downloads(directory, source, limits) { freeBytes }
         launch { downloads.run() }

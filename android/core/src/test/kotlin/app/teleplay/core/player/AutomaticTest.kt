@@ -5,6 +5,7 @@ import app.teleplay.core.api.Plan
 import app.teleplay.core.api.PlanStep
 import app.teleplay.core.api.PlanTrack
 import app.teleplay.core.api.Quality
+import app.teleplay.core.api.SubtitleDelay
 import app.teleplay.core.api.json
 import app.teleplay.core.screen.QualityDialog
 import app.teleplay.core.state.ServerEffect
@@ -19,7 +20,12 @@ import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestFactory
 
 /** File 1 has 3.2 Mbit/s, and its smaller versions 2 and 3 have 2 and 1.2. Rates are in kbit/s. */
-private class Evening(private val hasVersions: Boolean = false, private val converts: Boolean = true, private val hasSubtitles: Boolean = false) {
+private class Evening(
+    private val hasVersions: Boolean = false,
+    private val converts: Boolean = true,
+    private val hasSubtitles: Boolean = false,
+    private val delays: List<SubtitleDelay> = emptyList(),
+) {
     val driver = Driver()
     private val smaller = listOf(3 to 900, 2 to 1_500).map { (id, mb) -> FileVersion(film(id).copy(fileSize = mb * 1_000_000L), smaller = true) }
     private var answered = 0
@@ -42,7 +48,7 @@ private class Evening(private val hasVersions: Boolean = false, private val conv
     private fun plan(height: Int?): Plan {
         val step = if (height == null) PlanStep("direct") else PlanStep("picture", version = "$height")
         val qualities = if (converts) listOf(Quality(720, 4_000_000), Quality(480, 1_500_000), Quality(360, 700_000)) else emptyList()
-        val plan = Plan(listOf(step), qualities = qualities)
+        val plan = Plan(listOf(step), qualities = qualities, delays = delays)
         return if (hasSubtitles) plan.copy(subtitles = listOf(PlanTrack("subrip", "text")), chosenSubtitle = 0) else plan
     }
 
@@ -120,7 +126,7 @@ class AutomaticTest {
     @Test
     fun `a film keeps its version while it shows its own subtitles, or has a delay`() {
         assertEquals("1 480", Evening(hasVersions = true, hasSubtitles = true).play().line(2_000).playing)
-        assertEquals("1 480", Evening(hasVersions = true).play().send(PlayerEvent.DelaySubtitles(500)).line(2_000).playing)
+        assertEquals("1 480", Evening(hasVersions = true, delays = listOf(SubtitleDelay(0.5, subtitleFile = 9))).play().line(2_000).playing)
     }
 
     @Test
@@ -139,10 +145,21 @@ class AutomaticTest {
 
     @Test
     fun `a step that does not play is taken back, and not tried again`() {
-        val busy = Evening().play().line(2_000).send(PlayerEvent.Failed(1, Failure.Upstream("No room.", converterBusy = true)))
-        assertEquals("1 direct", busy.line(1_000).playing)
+        val refused = Evening().play().line(2_000).send(PlayerEvent.Failed(1, Failure.NotConverted("No."))).apply { driver.wait(3_600_000) }
+        assertEquals("1 direct", refused.line(1_000).playing)
         val broken = Evening(hasVersions = true).play().line(2_500).send(PlayerEvent.Failed(1, Failure.Unreadable))
         assertEquals(listOf("1 direct", "3 direct"), listOf(broken.playing, broken.line(2_500).playing))
+    }
+
+    @Test
+    fun `a busy converter is asked again after a minute, and then after two`() {
+        val evening = Evening().play().line(2_000)
+        for (pauseMs in listOf(60_000L, 120_000L)) {
+            evening.send(PlayerEvent.Failed(1, Failure.Upstream("No room.", converterBusy = true))).driver.wait(pauseMs - 1)
+            assertEquals("1 direct", evening.line(2_000).playing)
+            evening.driver.wait(1)
+            assertEquals("1 480", evening.line(2_000).playing)
+        }
     }
 
     @Test

@@ -15,9 +15,7 @@ import app.teleplay.core.screen.SubtitlesDialog
 import app.teleplay.core.state.AccountEvent
 import app.teleplay.core.state.AppEvent
 import app.teleplay.core.state.ServerEffect
-import app.teleplay.core.store.History
 import app.teleplay.core.store.Preferences
-import app.teleplay.core.store.TrackChoice
 import app.teleplay.core.store.TrackName
 import app.teleplay.core.testing.Driver
 import app.teleplay.core.testing.film
@@ -216,10 +214,11 @@ class LadderTest {
     }
 
     @Test
-    fun `each sound track plays in the cheapest way, and is remembered for the next film`() {
+    fun `each sound track plays in the cheapest way, and holds for this film alone`() {
         val session = Session().play()
         assertEquals("direct 777 s a1 text 1", session.sound("English · Commentary").playing)
-        assertEquals("direct 60 s a1 text 1", session.play(2).playing)
+        assertEquals("copy-stereo0 60 s a text 1", session.play(2).playing)
+        assertEquals("direct 60 s a1 text 1", session.play(1).playing)
         assertEquals("copy-stereo0 777 s a text 1", session.sound("English").playing)
 
         val receiver = Session(claimsDts = true).play().sound("English · Commentary")
@@ -227,7 +226,7 @@ class LadderTest {
     }
 
     @TestFactory
-    fun `subtitles in a converted film, and in the next film`() = table(
+    fun `subtitles in a converted film, and when it is opened again before the server has the choice`() = table(
         "German" to "copy-stereo0 60 s a text 0, copy-stereo0 60 s a text 0",
         "Spanish" to "copy-stereo0 60 s a s-es, copy-stereo0 60 s a s-es",
         "French" to "1080-stereo0-burn2 777 s a, 1080-stereo0-burn2 60 s a",
@@ -238,14 +237,14 @@ class LadderTest {
         val session = Session().play()
         choices.split('/').forEach(session::subtitles)
         assertEquals(choices.substringAfter('/'), session.act { open(SubtitlesDialog) }.driver.focused)
-        assertEquals(expected, "${session.playing}, ${session.play(2).playing}")
+        assertEquals(expected, "${session.playing}, ${session.play().playing}")
     }
 
     @Test
     fun `the user's languages can choose a subtitle file, unless subtitles were switched off`() {
         val session = Session(readsSpanish = true).play()
         assertEquals("copy-stereo0 60 s a s-es", session.playing)
-        assertEquals("copy-stereo0 60 s a text 1", session.subtitles("Off").play(2).playing)
+        assertEquals("copy-stereo0 60 s a text 1", session.subtitles("Off").play().playing)
     }
 
     @Test
@@ -281,7 +280,7 @@ class LadderTest {
     @Test
     fun `without ffmpeg the chosen sound and picture subtitles are remembered too`() {
         val session = Session(claimsDts = true, ffmpeg = false).play().sound("English · Commentary").subtitles("French")
-        assertEquals("direct 60 s a1 s-fr", session.play(2).playing)
+        assertEquals("direct 60 s a1 s-fr", session.play().playing)
     }
 
     @Test
@@ -356,14 +355,6 @@ class LadderTest {
         assertEquals("copy-stereo0 0 s a text 1", session.act { send(PlayerEvent.Play(third, 0)) }.playing)
         val expected = listOf(ChosenTracks(subtitleFile = 9)) + listOf(NO_TRACK, 0, 0).map { ChosenTracks(subtitle = it) }
         assertEquals(expected, session.driver.effectsOf<ServerEffect.ChooseTracks>().map { it.tracks })
-    }
-
-    @Test
-    fun `an earlier app's choice holds on this device, and does not replace the server's`() {
-        val episode = seriesWork.files[1]
-        val history = History().withChoice(episode) { TrackChoice(subtitle = TrackName("de")) }
-        val session = Session().act { send(AccountEvent.Restored(history, null), PlayerEvent.Play(episode, 0)) }
-        assertEquals("copy-stereo0 0 s a text 0" to 0, session.playing to session.driver.effectsOf<ServerEffect.ChooseTracks>().size)
     }
 
     @Test

@@ -109,7 +109,7 @@ class RecoveryTest {
     ) { case, expected ->
         val commentary = Track("0", TrackName("en", "Commentary"), "AAC", selected = true, isDefault = case == "commentary is the default")
         val main = Track("1", TrackName("en"), "DTS 5.1", supported = false, isDefault = !commentary.isDefault)
-        val driver = Driver().play(film(2))
+        val driver = Driver().play(film(1))
         if (case == "commentary chosen") driver.send(PlayerEvent.ChooseAudio(commentary))
         if (case == "download") driver.send(AppEvent.DownloadsChanged(listOf(Download(film(1), DownloadState.Done))))
         driver.send(PlayerEvent.Play(film(1), 0), PlayerEvent.Prepared(film(1), emptyList(), Planned(Wish(), plan = null)))

@@ -7,6 +7,7 @@ import app.teleplay.core.api.PlanStep
 import app.teleplay.core.api.PlaybackSettings
 import app.teleplay.core.api.Quality
 import app.teleplay.core.api.Query
+import app.teleplay.core.api.TrackPurpose
 import app.teleplay.core.player.Chapter
 import app.teleplay.core.player.Decoders
 import app.teleplay.core.player.Planned
@@ -34,7 +35,7 @@ class Tour(private val isTv: Boolean, private val languages: Languages, private 
     private val seen = HashSet<String>()
     private val tracks = Tracks(
         audio = listOf(Track("1", TrackName("en"), "AAC", selected = true), Track("2", TrackName(), "DTS 5.1", supported = false)),
-        subtitles = listOf(Track("3", TrackName("fr", TrackName.FORCED), "")),
+        subtitles = listOf(Track("3", TrackName("fr", TrackName.FORCED), "", selected = true, purpose = TrackPurpose.Deaf)),
         chapters = listOf(Chapter(0, "Intro"), Chapter(80_000, null), Chapter(2_500_000, "Credits")),
     )
     private val plan = Plan(listOf(PlanStep("direct")), probe = "failed", qualities = listOf(Quality(720, 2_500_000)))
