@@ -82,7 +82,10 @@ func TestPermissionsOfProfiles(t *testing.T) {
 			slotsOf, own := map[*openapi3.Operation][]idSlot{}, map[string]int32{"": unknownID}
 			operationsWithLogin(t, func(method, path string, op *openapi3.Operation) {
 				slotsOf[op] = idSlots(h.Server, h.Ada, method, path, op)
-				for _, p := range slotsOf[op] {
+				for i, p := range slotsOf[op] {
+					if op.OperationID == "getSubtitleForFilm" { // the other one of its two files must be one that the child sees
+						slotsOf[op][i].path = regexp.MustCompile(`/\d+`).ReplaceAllString(p.path, "/"+apitest.Itoa(h.Seen["file"][0]))
+					}
 					if own[p.kind] == 0 {
 						own[p.kind] = h.NewObject(h.Ada, p.kind)
 					}
