@@ -94,7 +94,7 @@ test('the player says why a dropped file was not added', async () => {
   expect(got).toEqual([])
   server.use(failing('POST /api/files/{id}/subtitles', 422, 'invalid'))
   await drop('empty.srt')
-  await screen.findByText(/^“empty.srt” was not added.*It is invalid/)
+  await screen.findByText(/^“empty.srt” was not added\. It is invalid\.$/)
   server.use(failing('POST /api/files/{id}/subtitles', 403, 'forbidden'))
   await drop('late.srt')
   await screen.findByText(NOT_ALLOWED)

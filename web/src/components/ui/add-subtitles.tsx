@@ -35,6 +35,13 @@ async function store(film: MediaFile, file: File, language?: string): Promise<nu
   return ((await response.json()) as Schemas['Subtitle']).id
 }
 
+function whyNot({ name }: File, error: unknown): string {
+  if (isForbidden(error)) return texts.notAllowed
+  // After another failure, the node may have the file all the same.
+  const isRefused = error instanceof ApiError && [413, 422].includes(error.status)
+  return isRefused ? `${texts.failed(name)} ${error.detail}` : errorLine(error)
+}
+
 interface AddSubtitlesProps {
   film: MediaFile
   /** It is known that the viewer may not add. Otherwise the node decides. */
@@ -87,8 +94,7 @@ export function AddSubtitles({
         if (isSubtitle(file)) last = (await addOne(file)) ?? last
         else onFailure(texts.wrongKind(file.name))
       } catch (error) {
-        const why = isForbidden(error) ? texts.notAllowed : errorLine(error)
-        onFailure(`${texts.failed(file.name)} ${why}`)
+        onFailure(whyNot(file, error))
       }
     setBusy(false)
     if (last !== undefined)

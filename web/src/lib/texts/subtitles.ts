@@ -17,6 +17,8 @@ export const shownTexts = {
   // Translators: {delay} is like +2.00 s.
   otherDelay: (delay: string) =>
     t('In another episode, these subtitles had a delay of {delay}.', { delay }),
+  // Translators: a button that applies this delay.
+  use: t('Use it'),
   useDelay: (delay: string) => t('Use the delay {delay}', { delay }),
 }
 

@@ -1,9 +1,10 @@
 import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
+import { http, HttpResponse } from 'msw'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Schemas } from '@/lib/api.gen'
 import { prefer, preferences } from '@/lib/preferences'
 import { aFile, aPlan } from '@/testing/fixtures'
-import { open, saved } from '@/testing/player'
+import { fakeTextTracks, open, saved } from '@/testing/player'
 import { answer, hanging, server } from '@/testing/server'
 import { tryRate } from '../api/try-rate'
 import '../engine/automatic'
@@ -191,8 +192,19 @@ test('a converter that comes after the start of the film is used', async () => {
 })
 
 test('a film keeps its version while its subtitles have a delay', async () => {
-  server.use(withSmaller(aFilm(3, 1)))
+  const url = '/api/subtitles/2/for/1'
+  const start = fakeTextTracks()
+  server.use(
+    withSmaller(aFilm(3, 1)),
+    answer('GET /api/files/{id}/subtitles', [
+      { id: 2, label: 'German', language: 'de', forced: false, url },
+    ]),
+    http.get(url, () => HttpResponse.text('WEBVTT\n')),
+  )
   const { media, runs } = await watch()
+  await waitFor(() => expect(player.film.get().subtitles).toHaveLength(1))
+  fireEvent.keyDown(document.body, { key: 'c' })
+  await waitFor(() => expect(start()).toBe(10))
   act(() => player.current.get()?.film?.subtitles.delayBy(1))
   await runs(6, 2 / 3)
   await gets(media, '/1/converted/480-stereo0/')

@@ -75,7 +75,7 @@ export class Timing {
     if (other?.seconds && !other.timing === !timing) {
       const delay = trackTexts.delayed(other.seconds)
       this.offer = { label: texts.useDelay(delay), run: () => this.setDelay(other.seconds) }
-      toast({ text: texts.otherDelay(delay), action: this.offer })
+      toast({ text: texts.otherDelay(delay), action: { ...this.offer, label: texts.use } })
     }
     this.apply()
   }
@@ -114,7 +114,7 @@ export class Timing {
 
   private withdrawOffer(): void {
     const { offer } = this
-    if (offer) toasts.set(toasts.get().filter(({ action }) => action !== offer))
+    if (offer) toasts.set(toasts.get().filter(({ action }) => action?.run !== offer.run))
     this.offer = undefined
   }
 
