@@ -18,7 +18,7 @@ export const shownTexts = {
   otherDelay: (delay: string) =>
     t('In another episode, these subtitles had a delay of {delay}.', { delay }),
   // Translators: a button that applies this delay.
-  use: t('Use it'),
+  use: t('Use it here'),
   useDelay: (delay: string) => t('Use the delay {delay}', { delay }),
 }
 

@@ -120,7 +120,7 @@ test('the delay of another episode is offered in a message and in the menu, and 
   await hasDelay(0)
   await openMenu()
   expect(screen.getByRole('menuitem', { name: /^Use the delay .2\.00 s$/ })).toBeInTheDocument()
-  await user.click(screen.getByRole('button', { name: 'Use it' }))
+  await user.click(screen.getByRole('button', { name: 'Use it here' }))
   await hasDelay(-2)
   await openMenu()
   expect(screen.queryByText(/^Use /)).toBeNull()
