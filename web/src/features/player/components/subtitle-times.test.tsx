@@ -78,6 +78,18 @@ test.each([
   await (await watch({ delays }, header)).hasDelay(want)
 })
 
+test('times that came uncorrected are asked for again if a delay was set on corrected ones', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true })
+  const { hasDelay } = await watch({ delays: [{ subtitle_file: 2, seconds: 2, timing: TIMING }] })
+  server.use(
+    http.get('/api/subtitles/*', () =>
+      HttpResponse.text('WEBVTT\n', { headers: { 'Subtitle-Timing': TIMING } }),
+    ),
+  )
+  act(() => void vi.advanceTimersByTime(5_000))
+  await hasDelay(2)
+})
+
 test('a delay is saved once with its timing, and each subtitle keeps its own', async () => {
   const delays = [
     { subtitle_file: 2, seconds: 2, timing: TIMING },

@@ -30,6 +30,10 @@ export interface TimingOptions {
 
 /** A delay is saved when it has not changed for so many ms. */
 const SAVE_AFTER = 1_000
+/** A node that lacked the film's index is asked once more after so many ms. */
+const ASK_AFTER = 5_000
+/** The delays for whose timing it was asked again. */
+const askedAgain = new WeakSet<Delay>()
 /** The node stores no longer delay, in seconds. */
 const LONGEST = 3_600
 
@@ -77,7 +81,18 @@ export class Timing {
       this.offer = { label: texts.useDelay(delay), run: () => this.setDelay(other.seconds) }
       toast({ text: texts.otherDelay(delay), action: { ...this.offer, label: texts.use } })
     }
+    if (timing === null) this.awaitCorrection()
     this.apply()
+  }
+
+  /** The node sends the original times while Telegram is slow. A delay that was set on corrected times tells that it has some. */
+  private awaitCorrection(): void {
+    const { stored, signal } = this
+    if (!stored?.timing || stored.original || askedAgain.has(stored)) return
+    askedAgain.add(stored)
+    setTimeout(() => {
+      if (!signal.aborted && this.stored === stored) this.options.showAgain()
+    }, ASK_AFTER)
   }
 
   setDelay(wanted: number): void {
