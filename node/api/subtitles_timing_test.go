@@ -3,22 +3,21 @@ package api_test
 import (
 	"fmt"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
-	"github.com/teleplay/teleplay/internal/testkit/check"
 	"github.com/teleplay/teleplay/internal/testkit/clips"
 	"github.com/teleplay/teleplay/node/api"
 )
 
 func TestSubtitlesFitTheirFilm(t *testing.T) {
-	var read atomic.Int64
 	srv := newTestServer(t, func(o *apitest.Options) {
 		open := o.Open
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
-			read.Add(r.Length)
+			if r.Start+r.Length > 1<<20 && r.Start < 8<<20 {
+				t.Errorf("the node reads %+v, which is neither head nor index", r)
+			}
 			return open(client, f, r)
 		}
 	})
@@ -52,7 +51,6 @@ func TestSubtitlesFitTheirFilm(t *testing.T) {
 			t.Errorf("%s has the timing %q and %.80q, want %q", url, got, a.Bytes, want)
 		}
 	}
-	check.Equal(t, read.Load() < 512<<10, true)
 
 	srv.WantError(404, "not_found", apitest.GetWith("", "%s", path(link, late, forced)))
 	srv.WantError(404, "not_found", apitest.GetWith(token, "%s", path("/api", late, srv.NewObject(srv.Bob, "file"))))

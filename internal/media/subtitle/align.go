@@ -12,15 +12,20 @@ const (
 	// maxOffset is the largest shift that is found, and offsetStep its precision.
 	maxOffset, offsetStep = 75_000, 50
 	// reach is how many steps two starts may be apart to count as the same moment. The nearer they are, the more they count.
-	reach = 8
+	reach = 12
 	// minGap is the least time between two Starts. The layers and frames of a sign are nearer.
 	minGap = 400
 	// minStarts are needed to tell a fit from chance. maxStarts bounds the work: a long film has 3,000.
 	minStarts, maxStarts = 20, 10_000
 	// minScore is the least score of a fit. 1 means the same starts, and 0 is what chance gives.
 	minScore = 0.35
-	// minError is the least error that is corrected. The translators of one film differ by as much.
-	minError = 300
+	// minError is the least error that is corrected. Below closeScore, two translators have timed the film by themselves,
+	// and both may be right although they differ by looseError.
+	minError, looseError, closeScore = 300, 600, 0.8
+	// maxDisagreement is how far a third of a file may be from the whole.
+	maxDisagreement = 500
+	// minPart is how many starts a part of a file needs to show that it does not fit.
+	minPart = 12
 )
 
 // rates are those between films with 23.976, 24 and 25 frames a second. The first one changes nothing.
@@ -78,7 +83,7 @@ func Align(file Starts, tracks []Starts) Timing {
 		}
 		if f.score < max(minScore, chanceScore(min(len(file), len(track)))) {
 			continue
-		} else if f.distance(Timing{}, file) < minError {
+		} else if d := f.distance(Timing{}, file); d < minError || (d <= looseError && f.score < closeScore) {
 			return Timing{}
 		} else if f.score > best.score && f.holdsThroughout(file, track) {
 			best = f
@@ -102,15 +107,19 @@ func (t Timing) distance(other Timing, s Starts) int64 {
 	return max(first, -first, last, -last)
 }
 
-// holdsThroughout reports whether each third of a file has the same offset by itself, and no tenth clearly has another one.
+// holdsThroughout reports whether each third of a file has the same offset by itself, and smaller parts fit with it too.
 func (f fit) holdsThroughout(file, track Starts) bool {
-	for _, parts := range []int{3, 10} {
+	for _, parts := range []int{3, 6, 12} {
+		var all []float64
 		for i := range parts {
 			part := file[i*len(file)/parts : (i+1)*len(file)/parts]
-			own := bestFit(part, track, f.rate)
-			if own.distance(f.Timing, part) > reach*offsetStep && (parts == 3 || own.score > chanceScore(len(part))) {
+			if parts == 3 && bestFit(part, track, f.rate).distance(f.Timing, part) > maxDisagreement {
 				return false
 			}
+			all = append(all, scores(part, track, f.rate)[(f.offset+maxOffset)/offsetStep])
+		}
+		if slices.Sort(all); len(file) >= parts*minPart && all[0] < all[parts/2]/3 {
+			return false
 		}
 	}
 	return true
@@ -118,8 +127,15 @@ func (f fit) holdsThroughout(file, track Starts) bool {
 
 // bestFit returns the offset at which the most starts of a file meet those of a track.
 func bestFit(file, track Starts, rate int64) fit {
+	all := scores(file, track, rate)
+	best := slices.Max(all)
+	return fit{Timing{int64(slices.Index(all, best))*offsetStep - maxOffset, rate}, best}
+}
+
+// scores returns the score of each offset from -maxOffset on.
+func scores(file, track Starts, rate int64) []float64 {
 	const steps = 2*maxOffset/offsetStep + 1
-	var pairs, weights [steps]int64 // by the offset
+	var pairs, weights [steps]int64
 	for _, start := range file {
 		earliest := start*rate/million - maxOffset
 		i, _ := slices.BinarySearch(track, earliest)
@@ -127,19 +143,16 @@ func bestFit(file, track Starts, rate int64) fit {
 			pairs[(track[i]-earliest+offsetStep/2)/offsetStep]++
 		}
 	}
-	peak, sum := 0, int64(0)
+	var chance int64 // the sum of all weights, so steps times a usual one
 	for i := reach; i < steps-reach; i++ {
 		for d := 1 - reach; d < reach; d++ {
-			weights[i] += pairs[i+d] * int64(reach-max(d, -d))
+			weights[i] += pairs[i+d] * int64(reach*reach-d*d)
 		}
-		sum += weights[i]
-		if weights[i] > weights[peak] {
-			peak = i
-		}
+		chance += weights[i]
 	}
-	f := fit{Timing: Timing{int64(peak)*offsetStep - maxOffset, rate}}
-	if room := int64(min(len(file), len(track)))*reach*steps - sum; room > 0 { // sum/steps is what chance gives
-		f.score = float64(weights[peak]*steps-sum) / float64(room)
+	all, perfect := make([]float64, steps), int64(min(len(file), len(track)))*reach*reach*steps
+	for i := 0; i < steps && perfect > 2*chance; i++ { // starts that are denser fit everywhere
+		all[i] = float64(weights[i]*steps-chance) / float64(perfect-chance)
 	}
-	return f
+	return all
 }
