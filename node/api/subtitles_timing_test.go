@@ -15,7 +15,7 @@ func TestSubtitlesFitTheirFilm(t *testing.T) {
 	srv := newTestServer(t, func(o *apitest.Options) {
 		open := o.Open
 		o.Open = func(client string, f teleplay.File, r teleplay.Range) api.Stream {
-			if r.Start+r.Length > 1<<20 && r.Start < 8<<20 {
+			if r.Start+r.Length > 2<<20 && r.Start < 8<<20 { // the page of a link looks for a position in the first 2 MiB
 				t.Errorf("the node reads %+v, which is neither head nor index", r)
 			}
 			return open(client, f, r)

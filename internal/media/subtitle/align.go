@@ -21,7 +21,7 @@ const (
 	minScore = 0.35
 	// minError is the least error that is corrected. Below closeScore, two translators have timed the film by themselves,
 	// and both may be right although they differ by looseError.
-	minError, looseError, closeScore = 300, 600, 0.8
+	minError, looseError, closeScore = 300, 600, 0.9
 	// maxDisagreement is how far a third of a file may be from the whole.
 	maxDisagreement = 500
 	// minPart is how many starts a part of a file needs to show that it does not fit.
@@ -77,7 +77,7 @@ func Align(file Starts, tracks []Starts) Timing {
 		f := bestFit(file, track, million)
 		plain := f.score
 		for _, rate := range rates[1:] {
-			if other := bestFit(file, track, rate); other.score > max(f.score, 1.1*plain) { // in a short film, the nearest rates fit as well
+			if other := bestFit(file, track, rate); other.score > max(f.score, 1.05*plain) { // in a short film, the nearest rates fit as well
 				f = other
 			}
 		}
@@ -118,7 +118,8 @@ func (f fit) holdsThroughout(file, track Starts) bool {
 			}
 			all = append(all, scores(part, track, f.rate)[(f.offset+maxOffset)/offsetStep])
 		}
-		if slices.Sort(all); len(file) >= parts*minPart && all[0] < all[parts/2]/3 {
+		slices.Sort(all)
+		if len(file) >= parts*minPart && all[0] < all[parts/2]/3 {
 			return false
 		}
 	}
