@@ -13,7 +13,7 @@ import (
 
 // checkCues checks that reading and writing changes nothing in what package subtitle makes of a file.
 func checkCues(t *testing.T, file string) {
-	vtt := subtitle.ToVTT(file, 0)
+	vtt := subtitle.Convert(file, subtitle.Options{})
 	w := subtitleWriter{format: subtitleFormats["vtt"]}
 	if got := w.write(vtt); string(got) != string(vtt) {
 		t.Fatalf("%q has become %q", vtt, got)
@@ -68,7 +68,7 @@ func FuzzScript(f *testing.F) {
 
 func TestPlainTextAsScript(t *testing.T) {
 	w := subtitleWriter{format: subtitleFormats["ass"]}
-	got := w.write(subtitle.ToVTT("1\n00:00:01,996 --> 10:00:02,500\n{\\an8}<i>a</i> & {b}\n&lt;i&gt;\n", 0))
+	got := w.write(subtitle.Convert("1\n00:00:01,996 --> 10:00:02,500\n{\\an8}<i>a</i> & {b}\n&lt;i&gt;\n", subtitle.Options{}))
 	if want := plainScript + `Dialogue: 0,0:00:02.00,10:00:02.50,Default,,0,0,0,,{\an8}{\i1}a{\i0} & \{b}\N<i>` + "\n"; string(got) != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -78,9 +78,6 @@ func Convert(text string, o Options) []byte {
 	return new(Direction).Mend(writeVTT(cues, o.Start))
 }
 
-// ToVTT is Convert for a file without a film.
-func ToVTT(text string, start time.Duration) []byte { return Convert(text, Options{Start: start}) }
-
 // StartsOf returns the Starts of a text from Decode. frameRate is that of Options.
 func StartsOf(text string, frameRate float64) Starts {
 	return NewStarts(slicesx.Map(parse(text, frameRate), func(c cue) int64 { return c.start }))

@@ -134,7 +134,7 @@ func fileToVTT(t *testing.T, name string, data []byte) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return ToVTT(text, 0)
+	return Convert(text, Options{})
 }
 
 func TestDescribe(t *testing.T) {
@@ -173,7 +173,7 @@ func FuzzToVTT(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, name string, data []byte) {
 		text, _ := Decode(name, data)
-		got := string(ToVTT(text, 0))
+		got := string(Convert(text, Options{}))
 		if !utf8.ValidString(got) || strings.Count(got, "-->") != strings.Count(got, "\n\n") {
 			t.Errorf("the result is not UTF-8, or a text ends its cue: %q", got)
 		}
