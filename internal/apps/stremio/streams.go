@@ -63,9 +63,6 @@ func sendStreams(ctx context.Context, q request) error {
 	streams := []stream{}
 	for i, o := range playingFirst(offers) {
 		streams = append(streams, q.describeStream(l, o, bingeGroup(o, id.episode, i == 0)))
-		if i == 0 && len(o.Subtitles) > 0 && !o.File.Address.Attached { // an attached file is not read before somebody opens it
-			q.Library().PrepareSubtitles(ctx, q.Viewer, o.File)
-		}
 	}
 	return q.respond(map[string][]stream{"streams": streams})
 }
