@@ -117,7 +117,10 @@ export function AddSubtitles({
   useEffect(() => {
     const left = new AbortController()
     for (const type of ['dragover', 'dragleave', 'drop'] as const)
-      addEventListener(type, (event) => onDrag(event), { signal: left.signal, capture: true })
+      window.addEventListener(type, (event) => onDrag(event), {
+        signal: left.signal,
+        capture: true,
+      })
     return () => left.abort()
   }, [])
 
