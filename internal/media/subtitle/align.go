@@ -107,16 +107,19 @@ func (t Timing) distance(other Timing, s Starts) int64 {
 	return max(first, -first, last, -last)
 }
 
-// holdsThroughout reports whether each third of a file has the same offset by itself, and smaller parts fit with it too.
+// holdsThroughout reports whether each third of a file has the same offset by itself, and smaller parts fit with it, and not clearly with another.
 func (f fit) holdsThroughout(file, track Starts) bool {
 	for _, parts := range []int{3, 6, 12} {
 		var all []float64
 		for i := range parts {
 			part := file[i*len(file)/parts : (i+1)*len(file)/parts]
-			if parts == 3 && bestFit(part, track, f.rate).distance(f.Timing, part) > maxDisagreement {
+			byOffset := scores(part, track, f.rate)
+			score, own := byOffset[(f.offset+maxOffset)/offsetStep], bestOf(byOffset, f.rate)
+			isClear := own.score > max(2*score, chanceScore(len(part)))
+			if own.distance(f.Timing, part) > maxDisagreement && (parts == 3 || isClear) {
 				return false
 			}
-			all = append(all, scores(part, track, f.rate)[(f.offset+maxOffset)/offsetStep])
+			all = append(all, score)
 		}
 		slices.Sort(all)
 		if len(file) >= parts*minPart && all[0] < all[parts/2]/3 {
@@ -127,8 +130,9 @@ func (f fit) holdsThroughout(file, track Starts) bool {
 }
 
 // bestFit returns the offset at which the most starts of a file meet those of a track.
-func bestFit(file, track Starts, rate int64) fit {
-	all := scores(file, track, rate)
+func bestFit(file, track Starts, rate int64) fit { return bestOf(scores(file, track, rate), rate) }
+
+func bestOf(all []float64, rate int64) fit {
 	best := slices.Max(all)
 	return fit{Timing{int64(slices.Index(all, best))*offsetStep - maxOffset, rate}, best}
 }

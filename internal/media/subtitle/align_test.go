@@ -133,6 +133,24 @@ func TestAFileThatFitsOneTrackStays(t *testing.T) {
 	check.Equal(t, Align(NewStarts(file[:minStarts-1]), []Starts{late}).String(), "")
 }
 
+// In quick talk, lines that are two seconds late still meet many others.
+func TestAShortFilmWithAnotherOpeningStays(t *testing.T) {
+	for seed := range uint64(20) {
+		random, track := rand.New(rand.NewPCG(seed, 5)), Starts{20_000}
+		for len(track) < 78 {
+			gap := 3000 + random.Int64N(5000)
+			if len(track)%5 < 2 {
+				gap = 2000
+			}
+			track = append(track, track[len(track)-1]+gap)
+		}
+		cut := slicesx.Map(track, func(ms int64) int64 { return ms + 9000 + 2000*min(ms/track[12], 1) })
+		if got := Align(cut, []Starts{track}); got != (Timing{}) {
+			t.Errorf("seed %d: another cut got %s", seed, got)
+		}
+	}
+}
+
 func BenchmarkAlign(b *testing.B) {
 	film := generatedFilms(rand.New(rand.NewPCG(1, 2)))[2]
 	file := NewStarts(slicesx.Map(film[0], func(c cue) int64 { return c.start + 5000 }))
