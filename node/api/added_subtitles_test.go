@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"github.com/teleplay/teleplay/catalog/dbtest"
 	"github.com/teleplay/teleplay/internal/media/subtitle"
 	"github.com/teleplay/teleplay/internal/teleplay"
 	"github.com/teleplay/teleplay/internal/testkit/apitest"
@@ -144,4 +145,11 @@ func TestWhoAddsSubtitles(t *testing.T) {
 		srv.WantFields(token, fmt.Sprintf("/api/files/%d/subtitles", film), "# 0.id", fmt.Sprint("1 ", added.ID))
 	}
 	srv.WantStatus(404, addingCall(bob, film, "fr.srt", "", oneCue("Salut")))
+}
+
+func TestSubtitlesJoinAFilmOfAnAttachedChannel(t *testing.T) {
+	srv := newTestServer(t)
+	token, film := srv.Login(srv.Ada).AccessToken, dbtest.Attach(t, srv.DB, srv.Add(srv.Ada, teleplay.File{Name: "Boat (2020).mkv"}), -1001).ID
+	added := wantAdded(srv, token, film, "de.srt", "", oneCue("Hallo"))
+	srv.WantFields(token, fmt.Sprintf("/api/files/%d/subtitles", film), "# 0.id", fmt.Sprint("1 ", added.ID))
 }

@@ -79,3 +79,24 @@ func TestDefaultPictureSubtitlesNeedNoConverter(t *testing.T) {
 		t.Errorf("Jellyfin's app gets %+v", info)
 	}
 }
+
+func TestJellyfinStartsAFilmWithTheSoundThatWasChosenElsewhere(t *testing.T) {
+	srv := apitest.New(t, withJellyfin, func(o *apitest.Options) {
+		o.StoredFacts = func(context.Context, int32, teleplay.File) (facts.Facts, error) {
+			return facts.Facts{
+				Container: "mkv", Duration: 600, Indexed: true, Streams: 3, Video: []facts.Track{{Codec: "h264", Width: 640, Height: 360, Position: 2}},
+				Audio: []facts.Track{{Codec: "aac", Language: "eng"}, {Codec: "aac", Language: "ger", Position: 1}},
+			}, nil
+		}
+	})
+	film := srv.AddContent("Tide (2001).mkv", teleplay.Video, []byte("film"))
+	app := quickConnect(srv, srv.Ada, 0, "tv")
+	ask := app.request("POST", "/Items/"+app.ids()["Tide"]+"/PlaybackInfo", `{"DeviceProfile":{"DirectPlayProfiles":[{"Type":"Video"}]}}`)
+	for _, sound := range []int{1, 0} {
+		path := fmt.Sprintf("/api/files/%d/tracks", film.ID)
+		srv.WantStatus(204, apitest.Call{Method: "PATCH", Path: path, Token: srv.Login(srv.Ada).AccessToken, Body: map[string]int{"audio": sound}})
+		if s := decodeRaw[struct{ MediaSources []jellyfinItem }](srv, ask).MediaSources[0]; s.DefaultAudioStreamIndex != sound {
+			t.Errorf("after choosing sound %d, Jellyfin's app gets %+v", sound, s)
+		}
+	}
+}
