@@ -41,8 +41,6 @@ func TestInvalidAuthorizationExports(t *testing.T) {
 	e := must(do[*tg.AuthExportedAuthorization](b, mainBot, 2, &tg.AuthExportAuthorizationRequest{DCID: 4}))(t)
 	_, err := do[bin.Encoder](b, 0, 2, &tg.AuthImportAuthorizationRequest{ID: e.ID, Bytes: e.Bytes})
 	refused(t, err, 400, "AUTH_BYTES_INVALID") // a login that was exported for DC 4 cannot be imported at DC 2
-	must(b.changeSettings([]byte(`{"export_to_own_dc":"allow"}`)))(t)
-	must(do[*tg.AuthExportedAuthorization](b, mainBot, 2, &tg.AuthExportAuthorizationRequest{DCID: 2}))(t)
 }
 
 func TestDuplicateIDs(t *testing.T) {

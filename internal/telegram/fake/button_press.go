@@ -13,6 +13,9 @@ import (
 	"github.com/gotd/td/tg"
 )
 
+// queryLife is how long a bot can answer a pressed button.
+const queryLife = 30 * time.Second
+
 // callbackQuery is what a bot gets when a user presses one of its buttons. The bot can answer it
 // only once, and only before the time in the field until.
 type callbackQuery struct {
@@ -59,8 +62,8 @@ func (w *world) press(ctx context.Context, userID, botID int64, p press) (pressV
 func (w *world) sendCallbackQuery(userID, botID int64, id int32, data []byte) *callbackQuery {
 	maps.DeleteFunc(w.callbackQueries, func(_ int64, old *callbackQuery) bool { return !w.now().Before(old.until) })
 	q := &callbackQuery{
-		id:   int64(binary.LittleEndian.Uint64(w.secret("query", w.db.counters.rows["reset"], w.next("query")))>>1) | 1<<61,
-		user: userID, bot: botID, message: id, data: data, until: w.now().Add(time.Duration(w.settings().QueryLife)),
+		id:   int64(binary.LittleEndian.Uint64(w.secret("query", 0, w.next("query")))>>1) | 1<<61,
+		user: userID, bot: botID, message: id, data: data, until: w.now().Add(queryLife),
 	}
 	w.callbackQueries[q.id] = q
 	instance := int64(binary.LittleEndian.Uint64(w.secret("chat instance", botID, userID)))

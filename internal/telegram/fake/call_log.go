@@ -14,7 +14,6 @@ type callEntry struct {
 	Method     string       `json:"method"`
 	Account    int64        `json:"account"`
 	DC         int          `json:"dc"`
-	Place      int          `json:"place"`
 	Connection int64        `json:"connection"`
 	Args       *callArgs    `json:"args,omitempty"`
 	Result     string       `json:"result"` // how the RPC call ended: ok, the error text, or lost if a fault suppressed the response

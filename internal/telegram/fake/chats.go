@@ -101,7 +101,7 @@ func (w *world) sendToBot(userID, botID int64, l userMessage) (sentView, error) 
 }
 
 // newAlbumID returns a new grouped_id, the number that all messages of an album share.
-func (w *world) newAlbumID() int64 { return (1+w.db.counters.rows["reset"])<<53 + w.next("album") }
+func (w *world) newAlbumID() int64 { return 1<<53 + w.next("album") }
 
 // commandEntity returns the formatting that marks a bot command at the start of a text. It returns
 // nil if the text starts with no command.

@@ -74,10 +74,6 @@ func TestClock(t *testing.T) {
 	if open := w.sessionLog.list(mainBot, nil); !open[len(open)-1].Opened.Equal(clock.now()) {
 		t.Errorf("the session log has the time %v, want the true time", open[len(open)-1].Opened)
 	}
-	w.control("POST", "/reset", "", http.StatusOK)
-	if got := w.clock.now(); !got.Equal(clock.now()) {
-		t.Errorf("after POST /reset the server's clock shows %v, want the true time", got)
-	}
 }
 
 // TestClockOfReferences: file references expire after an hour by the server's clock, which PUT

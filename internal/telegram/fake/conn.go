@@ -27,7 +27,6 @@ type conn struct {
 	server    *Server
 	raw       net.Conn
 	dc        int
-	place     int
 	mediaOnly bool
 	remote    string
 	refused   bool // whether the client only gets the transport error −429, because the DC's address had too many new connections
@@ -41,10 +40,8 @@ type conn struct {
 
 	mu              sync.Mutex
 	queue           []*frame
-	pendingBytes    int   // bytes of the frames that were not written to the socket yet, plus the file bytes that running RPC calls have asked for
-	runningCalls    int   // number of running RPC calls of the connection, without those that a fault delays
-	bytesToReset    int64 // if resetOrdered is true, how many bytes the server still sends before it resets the connection
-	resetOrdered    bool
+	pendingBytes    int // bytes of the frames that were not written to the socket yet, plus the file bytes that running RPC calls have asked for
+	runningCalls    int // number of running RPC calls of the connection, without those that a fault delays
 	closed          bool
 	closedBy        string // who or what closed the connection, as GET /sessions shows it: client, server, fault, or duplicate for AUTH_KEY_DUPLICATED
 	wake            chan struct{}
@@ -61,7 +58,7 @@ type conn struct {
 
 func (s *Server) newConn(raw net.Conn, a dcEndpoint) *conn {
 	c := &conn{
-		id: s.connections.Add(1), server: s, raw: raw, dc: a.DC, place: a.Place, mediaOnly: a.MediaOnly, remote: raw.RemoteAddr().String(),
+		id: s.connections.Add(1), server: s, raw: raw, dc: a.DC, mediaOnly: a.MediaOnly, remote: raw.RemoteAddr().String(),
 		wake: make(chan struct{}, 1), // a value in this channel wakes the goroutine that sends queued frames
 		done: make(chan struct{}), uncounted: make(chan struct{}), sessions: map[*mtprotoSession]*sessionEntry{},
 		gates: [2]*gate{{}, &s.dcs[a.DC].gate}, refused: !s.limits.admitConnection(a.Addr),
@@ -234,7 +231,7 @@ func (c *conn) takeQueue(list []*frame) []*frame {
 }
 
 // shape returns the simulated network of the connection as it is set now.
-func (c *conn) shape() Shape { return c.server.network.shape(c.dc, c.place, c.accountID()) }
+func (c *conn) shape() Shape { return c.server.network.shape() }
 
 // accountID returns the id of the account that has used the connection last, or 0.
 func (c *conn) accountID() int64 {

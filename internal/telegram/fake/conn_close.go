@@ -25,17 +25,6 @@ func (c *conn) close(by string) {
 // stalled. by says who has ended the connection, as GET /sessions shows it.
 func (c *conn) reset(by string) { c.finish(by, abort) }
 
-// resetAfter resets the connection after the server has sent n more bytes, even in the middle of a
-// response.
-func (c *conn) resetAfter(n int64) {
-	c.mu.Lock()
-	c.bytesToReset, c.resetOrdered = n, true
-	c.mu.Unlock()
-	if n <= 0 {
-		c.reset("fault")
-	}
-}
-
 // stall blocks the connection for the duration d: no bytes flow, and neither side notices if the
 // other one closes the connection. The client can still read what its socket has received before.
 func (c *conn) stall(d time.Duration) { c.gates[0].shut(d) }
@@ -78,32 +67,6 @@ func (c *conn) closeSocket(ctx context.Context) {
 // waitWhileStalled waits while the connection is stalled. It returns false if the connection is
 // closed during this time.
 func (c *conn) waitWhileStalled() bool { return waitForGates(c.done, c.gates[:]...) }
-
-// limitToReset returns the part of b that the server may send before the reset that resetAfter has
-// ordered. last is true if the connection must be reset after this part.
-func (c *conn) limitToReset(b []byte) (some []byte, last bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if !c.resetOrdered {
-		return b, false
-	}
-	if last = int64(len(b)) >= c.bytesToReset; last {
-		b = b[:max(c.bytesToReset, 0)]
-	}
-	c.bytesToReset -= int64(len(b))
-	return b, last
-}
-
-// abortAfterDelivery resets a connection after the server has sent its last bytes. The client can
-// still read these bytes. With TCP this works only if the client's socket has already received
-// them, as is usual over a loopback address.
-func abortAfterDelivery(raw net.Conn) {
-	if s, ok := raw.(*memoryConn); ok {
-		s.resetAfterData()
-		return
-	}
-	abort(raw)
-}
 
 // resetConnections resets the connections that match the filter and returns their number. It waits
 // until the statistics no longer count them as open.

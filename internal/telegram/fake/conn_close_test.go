@@ -105,34 +105,6 @@ func TestShutdownDuringStall(t *testing.T) {
 	})
 }
 
-// TestResetAfter: resetAfter(n) lets the server send exactly n more bytes over a connection, and
-// then resets the connection.
-func TestResetAfter(t *testing.T) {
-	for name, s := range map[string]Shape{"direct": {}, "bench": benchShape(t)} {
-		t.Run(name, func(t *testing.T) {
-			inBubble(t, s, func(t *testing.T, w *testServer) {
-				for _, n := range []int64{0, 1, 200_000, 1 << 20} {
-					c := w.reader(7)
-					before := c.in.read.Load()
-					w.openConns()[0].resetAfter(n)
-					if n > 0 {
-						c.ask(1 << 20)
-					}
-					if _, _, err := c.recv(); !errors.Is(err, syscall.ECONNRESET) {
-						t.Errorf("after %d more bytes the client got %v, want a reset connection", n, err)
-					}
-					if got := c.in.read.Load() - before; got != n {
-						t.Errorf("the client got %d bytes before the connection was reset, want %d", got, n)
-					}
-				}
-				if got := fmt.Sprint(w.closedBy()); got != "[fault fault fault fault]" {
-					t.Errorf("the session log says that the connections were closed by %s, want fault for all", got)
-				}
-			})
-		})
-	}
-}
-
 func TestResetConnections(t *testing.T) {
 	inBubble(t, benchShape(t), func(t *testing.T, w *testServer) {
 		a, b := w.reader(7), w.reader(8)

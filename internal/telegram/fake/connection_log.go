@@ -29,7 +29,6 @@ type sessionView struct {
 	Key           string    `json:"auth_key_id"`
 	Account       int64     `json:"account"`
 	DC            int       `json:"dc"`
-	Place         int       `json:"place"`
 	Remote        string    `json:"remote"`
 	Connection    int64     `json:"connection"`
 	Obfuscated    bool      `json:"obfuscated"`
@@ -100,7 +99,7 @@ func (l *sessionLog) closed(e *sessionEntry, now time.Time, by string) {
 func (e *sessionEntry) view() sessionView {
 	s, c := e.session, e.conn
 	return sessionView{
-		Session: hexID(s.id), Key: hexID(s.key.key.IntID()), Account: s.key.lastAccount(), DC: c.dc, Place: c.place,
+		Session: hexID(s.id), Key: hexID(s.key.key.IntID()), Account: s.key.lastAccount(), DC: c.dc,
 		Remote: c.remote, Connection: c.id, Obfuscated: c.outCipher != nil, Updates: s.updates.Load(), Opened: jsonTime{e.opened},
 		Calls: e.calls.Load(), Copies: e.copies.Load(), BytesSent: e.sent.Load(), BytesReceived: e.received.Load(),
 	}

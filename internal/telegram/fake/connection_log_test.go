@@ -59,8 +59,8 @@ func TestSessionsShow(t *testing.T) {
 	}
 	key := hexID(c.key.IntID())
 	want := []sessionView{
-		{Session: hexID(c.session), Key: key, Account: mainBot, DC: 2, Place: 1, Connection: 1, Updates: true, Opened: begun, Calls: 2},
-		{Session: hexID(quiet.session), Key: key, Account: mainBot, DC: 2, Place: 1, Connection: 2, Opened: begun, Calls: 1},
+		{Session: hexID(c.session), Key: key, Account: mainBot, DC: 2, Connection: 1, Updates: true, Opened: begun, Calls: 2},
+		{Session: hexID(quiet.session), Key: key, Account: mainBot, DC: 2, Connection: 2, Opened: begun, Calls: 1},
 	}
 	if d := cmp.Diff(want, open); d != "" {
 		t.Errorf("wrong list of open sessions (-want +got):\n%s", d)

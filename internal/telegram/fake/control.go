@@ -35,26 +35,11 @@ func (s *Server) Handler() http.Handler {
 	s.keyRoutes(mux)
 	s.networkRoutes(mux)
 	s.loginRoute(mux)
-	s.missingRoutes(mux)
-	s.pageRoutes(mux)
-	return s.requireLocal(mux)
-}
-
-// missingRoutes answers requests for calls that the control API does not have: planned calls with
-// the error not_implemented, all others with not_found.
-func (s *Server) missingRoutes(mux *http.ServeMux) {
-	notYet := s.ok(func(r *http.Request) (any, error) {
-		return nil, teleplay.Fail(teleplay.ErrInvalid, codeNotImplemented,
-			fmt.Sprintf("the control API call %s %s is not implemented yet; nothing was changed", r.Method, r.URL.Path))
-	})
-	for _, path := range []string{
-		"/v1/snapshots", "/v1/snapshots/",
-	} {
-		mux.Handle(path, notYet)
-	}
 	mux.Handle("/v1/", s.ok(func(r *http.Request) (any, error) {
 		return nil, teleplay.Fail(teleplay.ErrNotFound, "", fmt.Sprintf("the control API has no call %s %s", r.Method, r.URL.Path))
 	}))
+	s.pageRoutes(mux)
+	return s.requireLocal(mux)
 }
 
 // action handles one call of the control API and returns the body of the response.
@@ -104,24 +89,15 @@ func errorBody(code, message string) any {
 	}{details{code, message}}
 }
 
-// codeNotImplemented is the error code for calls of the control API that are planned but do not
-// exist yet.
-const codeNotImplemented = "not_implemented"
-
 // describeError returns the HTTP status, the error code and the message with which the control API
 // reports an error.
 func describeError(err error) (status int, code, message string) {
 	var refused *tgerr.Error
-	var said *teleplay.Error
 	var large *http.MaxBytesError
 	switch {
 	case errors.As(err, &refused):
 		return http.StatusUnprocessableEntity, "refused", refused.Message
-	case errors.As(err, &said) && said.Code == codeNotImplemented:
-		return http.StatusBadRequest, codeNotImplemented, err.Error()
-	case errors.As(err, &large):
-		return http.StatusBadRequest, "bad_request", err.Error()
-	case errors.Is(err, teleplay.ErrInvalid):
+	case errors.As(err, &large), errors.Is(err, teleplay.ErrInvalid):
 		return http.StatusBadRequest, "bad_request", err.Error()
 	case errors.Is(err, teleplay.ErrDenied):
 		return http.StatusForbidden, "forbidden", err.Error()

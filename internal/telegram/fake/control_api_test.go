@@ -71,8 +71,8 @@ func TestAccounts(t *testing.T) {
 
 func TestSettings(t *testing.T) {
 	p := newPort(t)
-	const standard = `{"reference_ttl":"1h0m0s","random_id_duplicate":"repeat","ack_after":"300ms","query_life":"30s","difference_slice":100,
-		"difference_too_long":false,"export_to_own_dc":"error","delete_old_posts":false,"skip_old_posts":false,"reply_to_deleted":false,"withhold_updates":false}`
+	const standard = `{"reference_ttl":"1h0m0s","random_id_duplicate":"repeat","ack_after":"300ms","difference_slice":100,
+		"difference_too_long":false,"skip_old_posts":false,"withhold_updates":false}`
 	p.want("GET", "/v1/settings", "", 200, standard)
 	p.want("PATCH", "/v1/settings", `{"reference_ttl":"2s","difference_too_long":true}`, 200,
 		strings.NewReplacer(`"1h0m0s"`, `"2s"`, `too_long":false`, `too_long":true`).Replace(standard))
@@ -85,12 +85,6 @@ func TestSettings(t *testing.T) {
 	p.want("POST", "/v1/references/expire", `{}`, 200, `{"expired":0}`)
 	p.refused("POST", "/v1/references/expire", `{"bot":1}`, 400, "bad_request")
 
-	p.want("POST", "/v1/users", `{"first_name":"Ada"}`, 201, `{"id":"*","first_name":"Ada"}`)
-	p.want("POST", "/v1/reset", "", 200, `{}`)
-	b := p.want("GET", "/v1/users", "", 200, `{"users":"*"}`)
-	if n := len(field[[]any](t, b, "users")); n != 1 {
-		t.Errorf("GET /users returned %d users after POST /reset, want only the one from the start", n)
-	}
 }
 
 func TestChat(t *testing.T) {
@@ -120,19 +114,11 @@ func TestChat(t *testing.T) {
 	p.want("POST", mainChat+"/messages", `{"media":`+film+`,"text":"a film","protected":true}`, 201, `{"messages":[`+withFilm+`,"protected":true}],"rev":4}`)
 	p.want("POST", mainChat+"/messages", `{"album":[{"media":`+film+`},{"media":`+film+`,"text":"two"}]}`, 201,
 		`{"messages":[`+withFilm+`,"grouped_id":"*"},`+withFilm+`,"grouped_id":"*"}],"rev":6}`)
-	p.want("POST", mainChat+"/messages",
-		`{"media":{"kind":"video","source":{"seed":7,"size":1000},"duration":90,"width":640,"height":360,"alt":[{"seed":8,"size":500}]}}`, 201,
-		`{"messages":[`+strings.TrimSuffix(anyMessage,
-			"}")+`,"media":{"kind":"video","document_id":"*","size":1000,"dc":"*","file_name":"","mime_type":"video/mp4",
-		"duration":90,"width":640,"height":360,"source":{"seed":7,"size":1000},"alt":[{"kind":"video","document_id":"*","size":500,"dc":"*","file_name":"",
-		"mime_type":"video/mp4","duration":90,"width":320,"height":180,"source":{"seed":8,"size":500}}]}}],"rev":7}`)
 	p.want("POST", mainChat+"/messages", `{"text":"look","forwarded_from":"Somebody"}`, 201,
-		`{"messages":[`+strings.TrimSuffix(anyMessage, "}")+`,"forwarded_from":"Somebody"}],"rev":8}`)
+		`{"messages":[`+strings.TrimSuffix(anyMessage, "}")+`,"forwarded_from":"Somebody"}],"rev":7}`)
 
 	for _, bad := range []string{`{"text":"a","color":1}`, `{"text":1}`, `{"media":{"kind":"song","source":{"seed":1,"size":1}}}`,
-		`{"album":[{"media":` + film + `}]}`, `{"text":"a"} {"text":"b"}`, `{"media":{"kind":"video","source":{"seed":1,"size":1},"alt":[{}]}}`,
-		`{"media":{"kind":"audio","source":{"seed":1,"size":1},"alt":[{"seed":2,"size":1}]}}`,
-		`{"media":{"kind":"video","source":{"seed":1,"size":1},"alt":{"seed":2,"size":1}}}`} {
+		`{"album":[{"media":` + film + `}]}`, `{"text":"a"} {"text":"b"}`} {
 		p.refused("POST", mainChat+"/messages", bad, 400, "bad_request")
 	}
 	p.refused("POST", mainChat+"/messages", `{"text":" "}`, 422, "refused")
@@ -269,10 +255,6 @@ func TestForeignRequests(t *testing.T) {
 
 func TestMissingCalls(t *testing.T) {
 	p := newPort(t)
-	for _, call := range []string{"POST /v1/snapshots", "POST /v1/snapshots/a/restore"} {
-		method, path, _ := strings.Cut(call, " ")
-		p.refused(method, path, `{}`, 400, "not_implemented")
-	}
 	p.refused("GET", "/v1/nothing", "", 404, "not_found")
 	p.refused("DELETE", "/v1/info", "", 404, "not_found")
 	p.refused("GET", "/v1/info/", "", 404, "not_found")
@@ -282,7 +264,7 @@ func TestMissingCalls(t *testing.T) {
 
 func TestStatsAndKeys(t *testing.T) {
 	p := newPort(t)
-	p.want("GET", "/v1/stats", "", 200, `{"since":"*","totals":"*","accounts":{},"layers":{},"process":{"cpu_seconds":"*","rss":"*"}}`)
+	p.want("GET", "/v1/stats", "", 200, `{"since":"*","totals":"*","accounts":{},"process":{"cpu_seconds":"*"}}`)
 	p.want("POST", "/v1/stats/reset", "", 200, `{}`)
 	p.want("GET", "/v1/sessions?open=true&account="+mainBot, "", 200, `{"sessions":[]}`)
 	p.refused("GET", "/v1/sessions?open=perhaps", "", 400, "bad_request")

@@ -2,11 +2,9 @@ package fake
 
 import (
 	"bytes"
-	"cmp"
 	"encoding"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -51,7 +49,7 @@ func decodeObject(to any, b []byte) error {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err := d.Decode(to); err != nil {
-		return decodeError(err)
+		return invalid("the body is not what the call takes: %v", err)
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
 		return invalid("there is text after the JSON object in the body")
@@ -125,61 +123,6 @@ func jsonFields(t reflect.Type) map[string]reflect.Type {
 		}
 	}
 	return known
-}
-
-// decodeError turns an error of encoding/json into one that names JSON types instead of Go types.
-func decodeError(err error) error {
-	var t *json.UnmarshalTypeError
-	switch {
-	case errors.As(err, &t):
-		what := cmp.Or(t.Field, "the body")
-		return invalid("the request's body has a value of the wrong type: %s must be %s, not %s", what, jsonType(t.Type), withArticle(t.Value))
-	case strings.Contains(err.Error(), ",string struct tag"):
-		return invalid(`the body is not what the call takes: ids are decimal strings, like "42"`)
-	}
-	text := err.Error()
-	if rest, ok := strings.CutPrefix(text, "time: "); ok {
-		text = rest + `, which is like "1.5s"`
-	}
-	return invalid("the body is not what the call takes: %s", strings.TrimPrefix(text, "json: "))
-}
-
-// jsonType describes the JSON form of a Go type for an error message, for example "a string".
-func jsonType(t reflect.Type) string {
-	for t.Kind() == reflect.Pointer {
-		t = t.Elem()
-	}
-	if t == reflect.TypeFor[jsonDuration]() {
-		return `a duration like "1.5s"`
-	}
-	switch t.Kind() {
-	case reflect.Bool:
-		return "true or false"
-	case reflect.String:
-		return "a string"
-	case reflect.Slice:
-		return "a list"
-	case reflect.Struct, reflect.Map:
-		return "an object"
-	case reflect.Float64:
-		return "a number"
-	}
-	if t.Size() < 8 {
-		return fmt.Sprintf("a whole number of at most %d bits", 8*t.Size())
-	}
-	return "a whole number"
-}
-
-// withArticle puts an article before the name that encoding/json gives to a JSON value, for example
-// "a string".
-func withArticle(value string) string {
-	switch value {
-	case "array", "object":
-		return "an " + value
-	case "string":
-		return "a string"
-	}
-	return value // no article, because encoding/json writes for example "number 1.5" or "bool"
 }
 
 // countTrue counts the fields that a request has given.

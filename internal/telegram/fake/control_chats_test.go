@@ -160,7 +160,7 @@ func TestChatWithBot(t *testing.T) {
 	if result := field[string](t, b, "calls", 0, "result"); result != "ok" {
 		t.Errorf("the call log has the result %q for the bot's messages.sendMessage, want ok", result)
 	}
-	b = p.want("GET", "/v1/stats", "", 200, `{"since":"*","totals":"*","accounts":"*","layers":"*","process":"*"}`)
+	b = p.want("GET", "/v1/stats", "", 200, `{"since":"*","totals":"*","accounts":"*","process":"*"}`)
 	if n := string(number(t, b, "accounts", mainBot, "methods", "messages.sendMessage", "ok")); n != "2" {
 		t.Errorf("the statistics count %s messages of the bot, want 2", n)
 	}

@@ -28,9 +28,6 @@ func TestNewChannel(t *testing.T) {
 		t.Errorf("two albums do not have one id each: %s", b)
 	}
 
-	p.want("POST", "/v1/reset", "", 200, `{}`)
-	p.want("POST", "/v1/channels", `{"title":"a"}`, 201, `"*"`)
-	p.refused("GET", base+"/members", "", 404, "not_found")
 }
 
 func TestNewBotAndChannelReplaceDeletedOnes(t *testing.T) {

@@ -1,18 +1,16 @@
 package fake
 
 import (
-	"fmt"
 	"net/http"
 	"time"
 
 	"github.com/teleplay/teleplay/internal/sleep"
-	"github.com/teleplay/teleplay/internal/teleplay"
 )
 
 // networkRoutes adds the control API calls that change the simulated network, start and end outages
 // of DCs, and reset or stall connections.
 func (s *Server) networkRoutes(mux *http.ServeMux) {
-	mux.Handle("GET /v1/network", s.ok(func(*http.Request) (any, error) { return s.network.view(), nil }))
+	mux.Handle("GET /v1/network", s.ok(func(*http.Request) (any, error) { return s.network.shape().settings(), nil }))
 	mux.Handle("PATCH /v1/network", s.ok(withPatch(func(patch []byte) (any, error) {
 		view, err := s.network.patch(patch)
 		if err != nil {
@@ -30,13 +28,6 @@ func (s *Server) networkRoutes(mux *http.ServeMux) {
 		}
 		return empty{}, s.setOutage(r.Context(), int(id), o)
 	})))
-	noCall := s.ok(func(r *http.Request) (any, error) {
-		return nil, teleplay.Fail(teleplay.ErrNotFound, "", fmt.Sprintf(
-			"the control API has no call %s %s; PUT /v1/dcs/{id} turns a DC on or off, and GET /v1/info lists the DCs",
-			r.Method, r.URL.Path))
-	})
-	mux.Handle("/v1/dcs", noCall)
-	mux.Handle("/v1/dcs/", noCall)
 	mux.Handle("POST /v1/connections/reset", s.ok(withFilter("closed", s.resetConnections)))
 	mux.Handle("POST /v1/connections/stall", s.ok(func(r *http.Request) (any, error) {
 		f, err := decodeBody[struct {

@@ -1,9 +1,6 @@
 package fake
 
-import (
-	"encoding/json"
-	"maps"
-)
+import "encoding/json"
 
 // merge merges the JSON object patch into current and returns the result. In patch, null stands for
 // the value from standard, also in nested objects. A field that the type T does not have is an
@@ -70,24 +67,4 @@ func withoutNulled(object, patch []byte) []byte {
 	}
 	object, _ = json.Marshal(fields) // all values are valid JSON
 	return object
-}
-
-// mergePatch returns the JSON value old with the object patch merged into it (RFC 7396).
-func mergePatch(old any, patch map[string]any) map[string]any {
-	to, _ := old.(map[string]any)
-	to = maps.Clone(to)
-	if to == nil {
-		to = map[string]any{}
-	}
-	for name, v := range patch {
-		switch v := v.(type) {
-		case nil:
-			delete(to, name)
-		case map[string]any:
-			to[name] = mergePatch(to[name], v)
-		default:
-			to[name] = v
-		}
-	}
-	return to
 }

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// settingRoutes adds the control API calls for settings, limits and the clock, for expiring file
-// references, and for resetting the server's state.
+// settingRoutes adds the control API calls for settings, limits and the clock, and for expiring file
+// references.
 func (s *Server) settingRoutes(mux *http.ServeMux) {
 	mux.Handle("GET /v1/settings", s.ok(func(*http.Request) (any, error) {
 		return s.world.currentSettings(), nil
@@ -39,23 +39,6 @@ func (s *Server) settingRoutes(mux *http.ServeMux) {
 		}
 		n, err := s.world.expireReferences(which.Account, which.Document)
 		return jsonObject{"expired": n}, err
-	}))
-	mux.Handle("POST /v1/reset", s.ok(func(r *http.Request) (any, error) {
-		if _, err := decodeBody[empty](r); err != nil {
-			return nil, err
-		}
-		if err := s.world.reset(); err != nil {
-			return nil, err
-		}
-		s.limits.reset()
-		s.faults.clear()
-		s.clock.set(0)
-		s.network.reset()
-		if err := s.endOutages(r.Context()); err != nil {
-			return nil, err
-		}
-		s.resetConnections(filter{}) // clients must connect again and fetch the new state
-		return empty{}, nil
 	}))
 }
 

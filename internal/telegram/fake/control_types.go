@@ -40,33 +40,31 @@ type source struct {
 
 // media describes a file that a test sends by the control API.
 type media struct {
-	Kind      string   `json:"kind"` // kind of file: video, audio, voice, document, photo, animation, video_note or sticker
-	Source    source   `json:"source"`
-	FileName  string   `json:"file_name,omitempty"`
-	MIME      string   `json:"mime_type,omitempty"`
-	Duration  float64  `json:"duration,omitempty"`
-	Width     int      `json:"width,omitempty"`
-	Height    int      `json:"height,omitempty"`
-	Title     string   `json:"title,omitempty"`
-	Performer string   `json:"performer,omitempty"`
-	Thumb     *source  `json:"thumb,omitempty"`
-	Alt       []source `json:"alt,omitempty"` // sources of the video's lower qualities, the best one first
-	DC        int      `json:"dc,omitempty"`  // id of the data centre that stores the file; 0 = the data centres take turns
+	Kind      string  `json:"kind"` // kind of file: video, audio, voice, document, photo, animation, video_note or sticker
+	Source    source  `json:"source"`
+	FileName  string  `json:"file_name,omitempty"`
+	MIME      string  `json:"mime_type,omitempty"`
+	Duration  float64 `json:"duration,omitempty"`
+	Width     int     `json:"width,omitempty"`
+	Height    int     `json:"height,omitempty"`
+	Title     string  `json:"title,omitempty"`
+	Performer string  `json:"performer,omitempty"`
+	Thumb     *source `json:"thumb,omitempty"`
+	DC        int     `json:"dc,omitempty"` // id of the data centre that stores the file; 0 = the data centres take turns
 }
 
 // storedView describes a stored file in responses of the control API.
 type storedView struct {
-	Kind     string       `json:"kind"`
-	Document int64        `json:"document_id,string"`
-	Size     int64        `json:"size"`
-	DC       int          `json:"dc"`
-	FileName string       `json:"file_name"`
-	MIME     string       `json:"mime_type"`
-	Duration float64      `json:"duration"`
-	Width    int          `json:"width"`
-	Height   int          `json:"height"`
-	Source   source       `json:"source"`
-	Alt      []storedView `json:"alt,omitempty"` // descriptions of the video's lower qualities, the best one first
+	Kind     string  `json:"kind"`
+	Document int64   `json:"document_id,string"`
+	Size     int64   `json:"size"`
+	DC       int     `json:"dc"`
+	FileName string  `json:"file_name"`
+	MIME     string  `json:"mime_type"`
+	Duration float64 `json:"duration"`
+	Width    int     `json:"width"`
+	Height   int     `json:"height"`
+	Source   source  `json:"source"`
 }
 
 // entity is the formatting of a part of a message's text, like bold or a link. Offset and Length

@@ -13,14 +13,9 @@ import (
 // dcEndpoint is one network address of a data centre (DC), as help.getConfig and GET /info list it.
 type dcEndpoint struct {
 	DC        int    `json:"id"`
-	Place     int    `json:"place"`
 	Addr      string `json:"addr"`
 	MediaOnly bool   `json:"media_only"`
 }
-
-// onlyPlace is the value of the field "place" in the control API. It is always 1, because the fake
-// Telegram simulates only one place from which clients connect.
-const onlyPlace = 1
 
 func (a dcEndpoint) hostPort() (host string, port int) {
 	host, p, _ := net.SplitHostPort(a.Addr)

@@ -111,7 +111,7 @@ func (o *Options) listen(ctx context.Context) (list []dcEndpoint, listeners []ne
 			}
 			host, advertise = "::1", "::1"
 		}
-		a := dcEndpoint{DC: o.DCs[min(i%n, len(o.DCs)-1)], Place: onlyPlace, MediaOnly: i%n == len(o.DCs)}
+		a := dcEndpoint{DC: o.DCs[min(i%n, len(o.DCs)-1)], MediaOnly: i%n == len(o.DCs)}
 		at := port
 		if port != 0 {
 			at += i % n

@@ -126,12 +126,3 @@ func (s *Server) openListeners(ctx context.Context, dc *dataCentre) error {
 	}
 	return nil
 }
-
-func (s *Server) endOutages(ctx context.Context) error {
-	for id := range s.dcs {
-		if err := s.setOutage(ctx, id, outage{Up: true}); err != nil {
-			return err
-		}
-	}
-	return nil
-}

@@ -112,9 +112,9 @@ func (s *Server) dispatch(ctx context.Context, ss *mtprotoSession, c *conn, msgI
 	case rpcErr != nil:
 		result = rpcErr.Message
 	}
-	running.end(rpcErr, !how.lost, n, took)
+	running.end(rpcErr, !how.lost, n)
 	s.calls.add(callEntry{
-		Date: jsonTime{s.clock.trueTime()}, Method: name, Account: k.account, DC: c.dc, Place: c.place, Connection: c.id,
+		Date: jsonTime{s.clock.trueTime()}, Method: name, Account: k.account, DC: c.dc, Connection: c.id,
 		Args: args.forLog(), Result: result, Took: jsonDuration(took.Round(time.Microsecond)), Bytes: n, Fault: how.fault,
 	})
 	return response, how

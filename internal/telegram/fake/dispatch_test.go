@@ -137,9 +137,6 @@ func TestLayer227(t *testing.T) {
 			t.Errorf("a client with the API layer %d got a user of the type %x, want %x", layer, got, want)
 		}
 	}
-	if n := w.stats.view().Layers[229]; n != 1 {
-		t.Errorf("the statistics count %d calls in the unsupported API layer 229, want 1", n)
-	}
 
 	b := bin.Buffer{}
 	b.PutID(tg.BotsSetBotCommandsRequestTypeID)

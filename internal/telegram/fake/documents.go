@@ -45,8 +45,6 @@ type document struct {
 
 	Attributes []byte `json:"attributes,omitempty"` // TL-encoded attributes of a file that a bot has uploaded
 
-	Alternatives    []int64    `json:"alternatives,omitempty"` // document ids of the lower qualities of a video
-	newAlternatives []document // lower qualities of a new video that the fake Telegram has prepared, but not yet added to its documents
 }
 
 // prepareDocument creates the document for the file that m describes, still without an id. If m
@@ -57,9 +55,6 @@ func (w *world) prepareDocument(m media) (document, error) {
 		return document{}, invalid("unknown kind of file %q", m.Kind)
 	}
 	if m.Source.Document != 0 {
-		if len(m.Alt) > 0 {
-			return document{}, invalid("document %d is stored already, so its lower qualities (alt) cannot be changed", m.Source.Document)
-		}
 		w.mu.Lock()
 		d, ok := w.db.documents.rows[m.Source.Document]
 		w.mu.Unlock()
@@ -87,14 +82,8 @@ func (w *world) prepareDocument(m media) (document, error) {
 	if err == nil {
 		err = w.createSizes(&d, cover)
 	}
-	if err == nil {
-		d.newAlternatives, err = w.prepareAlternatives(d, m.Alt)
-	}
 	return d, err
 }
-
-// documentID makes a document id from the first bytes of a secret.
-func documentID(secret []byte) int64 { return int64(binary.LittleEndian.Uint64(secret)>>2 | 1<<61) }
 
 // storeDocument stores a prepared document and returns its id. If the document names no DC, it gets
 // the next DC in turn. A document that has an id is stored already.
@@ -103,11 +92,10 @@ func (w *world) storeDocument(d document) int64 {
 		return d.ID
 	}
 	n := w.next("document")
-	d.ID = documentID(w.secret("document", w.db.counters.rows["reset"], n))
+	d.ID = int64(binary.LittleEndian.Uint64(w.secret("document", 0, n))>>2 | 1<<61)
 	if d.DC == 0 {
 		d.DC = w.dcs[int(n-1)%len(w.dcs)]
 	}
-	d.Alternatives, d.newAlternatives = w.storeAlternatives(d), nil
 	w.db.documents.put(d.ID, d)
 	return d.ID
 }
@@ -123,15 +111,6 @@ func (d document) view() storedView {
 	}
 }
 
-// documentView returns a document and its lower qualities in the form of the control API.
-func (w *world) documentView(d document) storedView {
-	v := d.view()
-	for _, id := range d.Alternatives {
-		v.Alt = append(v.Alt, w.db.documents.rows[id].view())
-	}
-	return v
-}
-
 func (w *world) documentByID(id int64) (storedView, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -139,7 +118,7 @@ func (w *world) documentByID(id int64) (storedView, error) {
 	if !ok {
 		return storedView{}, notFound("document")
 	}
-	return w.documentView(d), nil
+	return d.view(), nil
 }
 
 // documentBytes returns a reader for up to length bytes of the document with the given id, from

@@ -184,16 +184,11 @@ func (c *conn) writeSocket(b []byte, entry *sessionEntry) error {
 	if !c.waitWhileStalled() {
 		return net.ErrClosed
 	}
-	b, last := c.limitToReset(b)
 	_ = c.raw.SetWriteDeadline(time.Now().Add(writeTimeout))
 	n, err := c.raw.Write(b)
 	c.server.stats.sent(c.account.Load(), n)
 	if entry != nil {
 		entry.sent.Add(int64(n))
-	}
-	if last && err == nil {
-		c.finish("fault", abortAfterDelivery)
-		return net.ErrClosed
 	}
 	return err
 }

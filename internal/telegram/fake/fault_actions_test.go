@@ -2,7 +2,6 @@ package fake
 
 import (
 	"bytes"
-	"net"
 	"testing"
 	"time"
 
@@ -61,29 +60,10 @@ func TestFaultTwice(t *testing.T) {
 	c.expectNoUpdate(getStateCall)
 }
 
-// TestFaultPing: a fault of the method "ping" drops the responses to two pings. The server responds
-// to the next ping.
-func TestFaultPing(t *testing.T) {
-	w := startWithoutControl(t)
-	c := w.readyClient(mainBot)
-	w.orderFault(`{"method":"*","count":0,"do":{"drop":true}}`) // this fault does not affect pings, because the method "*" does not include them
-	fault := w.orderFault(`{"method":"ping","count":2,"do":{"drop":true}}`)
-	c.send(&mt.PingRequest{PingID: 1})
-	c.send(&mt.PingDelayDisconnectRequest{PingID: 2, DisconnectDelay: 75})
-	c.send(&mt.PingRequest{PingID: 3})
-	var p mt.Pong
-	c.expect(&p)
-	if p.PingID != 3 || w.hits(fault) != 2 {
-		t.Errorf("the first response was to ping %d, want 3; the fault has affected %d pings, want 2", p.PingID, w.hits(fault))
-	}
-}
-
 // TestConnectionFaults checks the fault actions that affect a connection: "reset" resets it,
-// "transport" sends a transport error, and "reset_after" resets it after a number of bytes.
+// and "transport" sends a transport error.
 func TestConnectionFaults(t *testing.T) {
 	w := startWithOptions(t, Options{})
-	file := *w.postFile(otherBot, 2, 2<<20)
-	file.Limit = 1 << 20
 	for _, test := range []struct {
 		do     string
 		code   int32 // transport error that the client gets, without its minus sign; 0 = the connection is closed without a transport error
@@ -106,23 +86,6 @@ func TestConnectionFaults(t *testing.T) {
 		}
 	}
 
-	// The bot otherBot has no other connection, so its counter of sent bytes counts only the bytes
-	// of this one.
-	c := w.client(otherBot)
-	raw := &countingConn{Conn: c.c.(*testTransport).rw.(net.Conn)}
-	c.c.(*testTransport).rw = raw
-	c.nearestDC(c.send(layered(tg.Layer, nearest)))
-	wait.Until(w.t, "the received bytes are counted", func() bool { return w.stats.view().Accounts[otherBot].BytesSent == raw.in.Load() })
-	before := raw.in.Load()
-	w.orderFault(`{"method":"upload.getFile","do":{"reset_after":200000}}`)
-	c.send(&file)
-	if _, _, err := c.recv(); err == nil {
-		t.Error("the client got a complete response of 1 MiB, want that the server resets the connection after 200000 bytes")
-	}
-	wait.Until(w.t, "the connection is closed", func() bool { return len(w.sessionLog.opened()) == 1 })
-	if n := w.stats.view().Accounts[otherBot].BytesSent - before; n != 200_000 {
-		t.Errorf("the server sent %d bytes before it reset the connection, want 200000", n)
-	}
 	closed := false
 	for _, s := range w.sessionLog.list(0, &closed) {
 		if s.ClosedBy != "fault" && s.ClosedBy != "server" {

@@ -102,39 +102,15 @@ func (s *Server) applyFault(k *call, account int64, method string, do *faultActi
 		how.twice = true
 	case do.CDNRedirect != nil:
 		return cdnRedirect(), nil
-	default:
-		how.lost = k.conn.applyFault(do)
+	case do.Reset != nil:
+		k.conn.reset("fault")
+	case do.Stall != nil:
+		k.conn.stall(time.Duration(*do.Stall))
+	case do.Transport != nil:
+		k.conn.sendTransportError(transportError(*do.Transport))
+		how.lost = true // the transport error replaces the response
 	}
 	return answer, err
-}
-
-// applyFault resets or stalls the connection or sends a transport error on it, as the fault says.
-// It returns true if it has sent a transport error, which replaces the response to the call.
-func (c *conn) applyFault(do *faultAction) (lost bool) {
-	switch {
-	case do.Reset != nil:
-		c.reset("fault")
-	case do.ResetAfter != nil:
-		c.resetAfter(*do.ResetAfter)
-	case do.Stall != nil:
-		c.stall(time.Duration(*do.Stall))
-	case do.Transport != nil:
-		c.sendTransportError(transportError(*do.Transport))
-		return true
-	}
-	return false
-}
-
-// pingFault applies the fault that hits a ping, if there is one, and reports whether the client
-// gets no pong.
-func (s *mtprotoSession) pingFault(c *conn) bool {
-	account := s.key.account()
-	f, hit := s.server.faults.faultFor(&call{conn: c, key: s.key, session: s.id}, account, pingMethod, nil)
-	if !hit {
-		return false
-	}
-	c.applyFault(f.Do)
-	return f.Do.ResetAfter == nil
 }
 
 // resizeFile changes the length of the file part in a response: it removes the last −n bytes if n

@@ -3,7 +3,6 @@ package fake
 import (
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -13,22 +12,13 @@ import (
 )
 
 // faultList has the faults that tests have ordered by POST /faults. A fault that no longer acts
-// stays in the list, so that a test can read how many RPC calls it has hit. Which calls a fault
-// with a probability hits depends only on the seed and on the order of the calls.
+// stays in the list, so that a test can read how many RPC calls it has hit.
 type faultList struct {
-	now  func() time.Time
-	seed uint64
+	now func() time.Time
 
 	mu   sync.Mutex
-	rand *rand.Rand
 	last int64
 	list []*fault
-}
-
-func newFaultList(o Options) *faultList {
-	l := &faultList{now: o.Now, seed: o.Seed}
-	l.clear()
-	return l
 }
 
 // clear deletes all faults. Later faults do not get the ids of deleted ones.
@@ -36,13 +26,11 @@ func (l *faultList) clear() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.list = nil
-	l.rand = rand.New(rand.NewPCG(l.seed, 1))
 }
 
 func (l *faultList) add(s faultSpec) fault {
 	if s.Count == nil && s.Nth == 0 {
-		s.Count = new(int64)
-		*s.Count = 1
+		s.Count = new(int64(1))
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -94,7 +82,7 @@ func (l *faultList) faultFor(k *call, account int64, method string, a *callArgs)
 			continue
 		}
 		f.matched++
-		if !ok && f.isDue(l.rand) {
+		if !ok && f.isDue() {
 			f.Hits++
 			hit, ok = *f, true
 		}
@@ -109,27 +97,25 @@ func (f *fault) isActive(now func() time.Time) bool {
 		(f.For == 0 || now().Before(f.until))
 }
 
-// isDue reports whether Nth, Every or Probability selects the matching RPC call that was counted
+// isDue reports whether Nth or Every selects the matching RPC call that was counted
 // last. Without them, the fault acts on every matching call.
-func (f *fault) isDue(r *rand.Rand) bool {
+func (f *fault) isDue() bool {
 	switch {
 	case f.Nth != 0:
 		return f.matched == f.Nth
 	case f.Every != 0:
 		return f.matched%f.Every == 0
-	case f.Probability != nil:
-		return r.Float64() < *f.Probability
 	}
 	return true
 }
 
-// addFault adds a fault. Its method must be one that the server supports, "*" or "ping".
+// addFault adds a fault. Its method must be one that the server supports, or "*".
 func (s *Server) addFault(f faultSpec) (fault, error) {
 	if err := f.check(); err != nil {
 		return fault{}, err
 	}
 	named := func(id uint32) bool { return s.methodName(id) == f.Method }
-	if f.Method != anyMethod && f.Method != pingMethod && !slices.ContainsFunc(slices.Collect(maps.Keys(s.methods)), named) {
+	if f.Method != anyMethod && !slices.ContainsFunc(slices.Collect(maps.Keys(s.methods)), named) {
 		return fault{}, invalid("the fake Telegram has no method %q", f.Method)
 	}
 	return s.faults.add(f), nil

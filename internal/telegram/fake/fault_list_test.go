@@ -68,11 +68,9 @@ func TestFaultSelection(t *testing.T) {
 		{`"every":3`, "..x......."},
 		{`"every":3,"count":0`, "..x..x..x."},
 		{`"every":3,"count":2`, "..x..x...."},
-		{`"probability":1,"count":2`, "xx........"},
 		{`"account":7000002`, ".........."},
-		{`"account":7000001,"dc":2,"place":1,"count":0`, "xxxxxxxxxx"},
+		{`"account":7000001,"dc":2,"count":0`, "xxxxxxxxxx"},
 		{`"dc":4`, ".........."},
-		{`"place":2`, ".........."},
 		{`"auth_key_id":"` + hexID(c.key.IntID()) + `","session_id":"` + hexID(c.session) + `"`, "x........."},
 		{`"auth_key_id":"0000000000000001"`, ".........."},
 		{`"session_id":"0000000000000001"`, ".........."},
@@ -261,10 +259,9 @@ func TestInvalidFaults(t *testing.T) {
 	for _, bad := range []string{
 		`{}`, `{"method":"*"}`, `{` + e + `}`, `{"method":"upload.getfile",` + e + `}`,
 		`{"method":"*","user":1,` + e + `}`, `{"method":"*","do":{"burn":true}}`,
-		`{"method":"*","nth":1,"every":2,` + e + `}`, `{"method":"*","nth":1,"probability":0.5,` + e + `}`,
-		`{"method":"*","every":1,"probability":0.5,` + e + `}`,
+		`{"method":"*","nth":1,"every":2,` + e + `}`,
 		`{"method":"*","nth":-1,` + e + `}`, `{"method":"*","nth":2,"count":2,` + e + `}`, `{"method":"*","count":-1,` + e + `}`,
-		`{"method":"*","probability":0,` + e + `}`, `{"method":"*","probability":2,` + e + `}`, `{"method":"*","for":"-1s",` + e + `}`,
+		`{"method":"*","for":"-1s",` + e + `}`,
 		`{"method":"*","do":{"drop":true,"reset":true}}`, `{"method":"*","do":{"drop":false}}`, `{"method":"*","do":{"short":1}}`,
 		`{"method":"updates.getState","do":{"long":1}}`, `{"method":"upload.getFile","do":{"short":0}}`,
 		`{"method":"updates.getState","offset":[0,1],` + e + `}`,
@@ -272,8 +269,7 @@ func TestInvalidFaults(t *testing.T) {
 		`{"method":"upload.getFile","document_id":5,` + e + `}`,
 		`{"method":"*","do":{"error":{"code":0,"message":"FAIL"}}}`,
 		`{"method":"*","do":{"error":{"code":500,"message":"fail"}}}`, `{"method":"*","do":{"stall":"0s"}}`,
-		`{"method":"*","do":{"transport":429}}`, `{"method":"*","do":{"reset_after":-1}}`, `{"method":"*","do":{"delay":"-1s"}}`,
-		`{"method":"ping","do":{"twice":true}}`, `{"method":"ping","do":{"drop":true,"delay":"1s"}}`, `{"method":"ping","do":{}}`,
+		`{"method":"*","do":{"transport":429}}`, `{"method":"*","do":{"delay":"-1s"}}`,
 	} {
 		w.control("POST", "/faults", bad, http.StatusBadRequest)
 	}
@@ -297,8 +293,8 @@ func TestInvalidFaults(t *testing.T) {
 	w.control("GET", "/faults/1", "", http.StatusNotFound)
 	w.control("GET", "/faults/x", "", http.StatusNotFound)
 	w.orderFault(`{"method":"*","do":{}}`)
-	w.control("POST", "/reset", "", http.StatusOK)
+	w.control("DELETE", "/faults", "", http.StatusOK)
 	if n := len(w.faults.all()); n != 0 {
-		t.Errorf("%d faults are left after POST /reset, want none", n)
+		t.Errorf("%d faults are left after DELETE /faults, want none", n)
 	}
 }

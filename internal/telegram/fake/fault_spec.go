@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// fault is a disturbance that a test has ordered by POST /faults. It makes some RPC calls or pings
+// fault is a disturbance that a test has ordered by POST /faults. It makes some RPC calls
 // fail, or get a wrong, late or no response.
 type fault struct {
 	ID   int64 `json:"id"`
@@ -19,18 +19,17 @@ type fault struct {
 // faultSpec is the body of POST /faults: it says which RPC calls a fault hits and what happens to
 // them.
 type faultSpec struct {
-	Method string `json:"method"` // RPC method that the fault hits; "*" = every method except pings
+	Method string `json:"method"` // RPC method that the fault hits; "*" = every method
 	filter
-	Document    int64        `json:"document_id,string,omitempty"`
-	Channel     int64        `json:"channel,omitempty"`
-	Offset      []int64      `json:"offset,omitempty"` // [from, to]: the fault hits only getFile calls whose offset is in this range, both ends included
-	Nth         int64        `json:"nth,omitempty"`
-	Every       int64        `json:"every,omitempty"`
-	Probability *float64     `json:"probability,omitempty"`
-	Count       *int64       `json:"count,omitempty"` // how many RPC calls the fault hits at most; nil = 1, 0 = no limit
-	For         jsonDuration `json:"for,omitempty"`
-	Executed    bool         `json:"executed,omitempty"` // the server executes the RPC call, and the fault only affects the response
-	Do          *faultAction `json:"do"`
+	Document int64        `json:"document_id,string,omitempty"`
+	Channel  int64        `json:"channel,omitempty"`
+	Offset   []int64      `json:"offset,omitempty"` // [from, to]: the fault hits only getFile calls whose offset is in this range, both ends included
+	Nth      int64        `json:"nth,omitempty"`
+	Every    int64        `json:"every,omitempty"`
+	Count    *int64       `json:"count,omitempty"` // how many RPC calls the fault hits at most; nil = 1, 0 = no limit
+	For      jsonDuration `json:"for,omitempty"`
+	Executed bool         `json:"executed,omitempty"` // the server executes the RPC call, and the fault only affects the response
+	Do       *faultAction `json:"do"`
 }
 
 // faultAction is what a fault does to an RPC call. At most one field is set besides Delay.
@@ -41,7 +40,6 @@ type faultAction struct {
 	Long        *int          `json:"long,omitempty"`
 	Twice       *bool         `json:"twice,omitempty"`
 	Reset       *bool         `json:"reset,omitempty"`
-	ResetAfter  *int64        `json:"reset_after,omitempty"`
 	Stall       *jsonDuration `json:"stall,omitempty"`
 	Transport   *int32        `json:"transport,omitempty"`
 	CDNRedirect *bool         `json:"cdn_redirect,omitempty"`
@@ -55,7 +53,6 @@ type faultError struct {
 
 const (
 	anyMethod  = "*"
-	pingMethod = "ping" // a fault for "ping" hits ping and ping_delay_disconnect; "*" includes neither
 	fileMethod = "upload.getFile"
 )
 
@@ -72,18 +69,15 @@ const (
 // check returns an error if a field of the fault is invalid. It does not check whether the server
 // supports the method.
 func (f *faultSpec) check() error {
-	given := countTrue(f.Nth != 0, f.Every != 0, f.Probability != nil)
 	switch {
 	case f.Method == "":
-		return invalid(`the field method of a fault must be the name of an RPC method, "*" or "ping"`)
+		return invalid(`the field method of a fault must be the name of an RPC method or "*"`)
 	case f.Do == nil:
 		return invalid("the field do is missing; it says what the fault does to a call")
-	case given > 1:
-		return invalid("a fault can have only one of nth, every and probability")
+	case f.Nth != 0 && f.Every != 0:
+		return invalid("a fault can have only one of nth and every")
 	case f.Nth < 0 || f.Every < 0:
 		return invalid("the fields nth and every of a fault must be 1 or more")
-	case f.Probability != nil && (*f.Probability <= 0 || *f.Probability > 1):
-		return invalid("the probability of a fault must be above 0 and at most 1")
 	case f.Nth != 0 && f.Count != nil:
 		return invalid("a fault with the field nth cannot have the field count, because nth selects a single call")
 	case f.Count != nil && *f.Count < 0:
@@ -96,8 +90,6 @@ func (f *faultSpec) check() error {
 		return invalid(
 			"a fault with document_id, offset, short, long or cdn_redirect needs the method %s; document_id and offset also work with \"*\"",
 			fileMethod)
-	case f.Method == pingMethod && !f.Do.allowsPing():
-		return invalid("a fault for ping can only have drop, reset, reset_after, stall or transport, without a delay")
 	}
 	return f.Do.check()
 }
@@ -108,18 +100,9 @@ func (d *faultAction) needsFile() bool {
 	return d.Short != nil || d.Long != nil || d.CDNRedirect != nil
 }
 
-func (d *faultAction) allowsPing() bool {
-	return d.Delay == 0 && (d.Drop != nil || d.Reset != nil || d.ResetAfter != nil || d.Stall != nil || d.Transport != nil)
-}
-
 func (d *faultAction) check() error {
-	given := 0
-	for _, is := range []bool{d.Error != nil, d.Drop != nil, d.Short != nil, d.Long != nil, d.Twice != nil, d.Reset != nil,
-		d.ResetAfter != nil, d.Stall != nil, d.Transport != nil, d.CDNRedirect != nil} {
-		if is {
-			given++
-		}
-	}
+	given := countTrue(d.Error != nil, d.Drop != nil, d.Short != nil, d.Long != nil, d.Twice != nil, d.Reset != nil,
+		d.Stall != nil, d.Transport != nil, d.CDNRedirect != nil)
 	if given > 1 {
 		return invalid("the field do has %d actions; a fault can have only one", given)
 	}
@@ -136,8 +119,6 @@ func (d *faultAction) check() error {
 	switch {
 	case d.Error != nil && (d.Error.Code == 0 || !errorPattern.MatchString(d.Error.Message)):
 		return invalid(`the fault action error must look like {"code":500,"message":"RPC_CALL_FAIL"}`)
-	case d.ResetAfter != nil && *d.ResetAfter < 0:
-		return invalid("the fault action reset_after must be 0 bytes or more")
 	case d.Stall != nil && (*d.Stall <= 0 || *d.Stall > jsonDuration(maxFaultTime)):
 		return invalid("the fault action stall must be a positive duration up to 24h")
 	case d.Transport != nil && (*d.Transport >= 0 || *d.Transport < -999):
@@ -147,11 +128,10 @@ func (d *faultAction) check() error {
 }
 
 // executesCall reports whether the server executes an RPC call that the fault hits. It does if
-// Executed is set, or if the fault only delays, shortens, lengthens, repeats or cuts off the
-// response.
+// Executed is set, or if the fault only delays, shortens, lengthens or repeats the response.
 func (f *faultSpec) executesCall() bool {
 	d := f.Do
-	return f.Executed || d.Short != nil || d.Long != nil || d.Twice != nil || d.ResetAfter != nil || *d == faultAction{Delay: d.Delay}
+	return f.Executed || d.Short != nil || d.Long != nil || d.Twice != nil || *d == faultAction{Delay: d.Delay}
 }
 
 // neverReceived reports whether the server treats an RPC call that the fault hits as never
@@ -165,7 +145,7 @@ func (f *faultSpec) neverReceived() bool {
 // matches reports whether an RPC call has the method, the file and all other values that the fault
 // names.
 func (f *faultSpec) matches(k *call, account int64, method string, a *callArgs) bool {
-	if f.Method != method && (f.Method != anyMethod || method == pingMethod) {
+	if f.Method != method && f.Method != anyMethod {
 		return false
 	}
 	if (f.Document != 0 && (a == nil || a.Document != f.Document)) || (f.Channel != 0 && (a == nil || a.Channel != f.Channel)) {

@@ -9,7 +9,6 @@ import (
 type filter struct {
 	Account    *int64  `json:"account,omitempty"`
 	DC         *int    `json:"dc,omitempty"`
-	Place      *int    `json:"place,omitempty"`
 	Key        *string `json:"auth_key_id,omitempty"`
 	Session    *string `json:"session_id,omitempty"`
 	Connection *int64  `json:"connection,omitempty"`
@@ -21,24 +20,24 @@ func hexID(id int64) string { return fmt.Sprintf("%016x", uint64(id)) }
 // matches reports whether a field of a filter is not set or has the value v.
 func matches[T comparable](want *T, v T) bool { return want == nil || *want == v }
 
-// matchesKey reports whether the filter matches an auth key. It ignores the fields place, session
+// matchesKey reports whether the filter matches an auth key. It ignores the fields session
 // and connection, which a key does not have.
 func (f filter) matchesKey(k *authKey) bool {
 	return matches(f.Account, k.account()) && matches(f.DC, k.dc) && matches(f.Key, hexID(k.key.IntID()))
 }
 
 // needsSession reports whether the filter has a field that only a session on an open connection can
-// match: place, session or connection.
-func (f filter) needsSession() bool { return f.Place != nil || f.Session != nil || f.Connection != nil }
+// match: session or connection.
+func (f filter) needsSession() bool { return f.Session != nil || f.Connection != nil }
 
 func (f filter) matchesSession(s *mtprotoSession, c *conn) bool {
-	return f.matchesKey(s.key) && matches(f.Session, hexID(s.id)) && matches(f.Place, c.place) && matches(f.Connection, c.id)
+	return f.matchesKey(s.key) && matches(f.Session, hexID(s.id)) && matches(f.Connection, c.id)
 }
 
 // matchesUnused reports whether the filter matches a connection even if the connection has no
 // session yet. That is impossible if the filter names an account, an auth key or a session.
 func (f filter) matchesUnused(c *conn) bool {
-	return f.Account == nil && f.Key == nil && f.Session == nil && matches(f.DC, c.dc) && matches(f.Place, c.place) && matches(f.Connection, c.id)
+	return f.Account == nil && f.Key == nil && f.Session == nil && matches(f.DC, c.dc) && matches(f.Connection, c.id)
 }
 
 // matchingConns returns the open connections that match the filter.
@@ -57,7 +56,7 @@ func (s *Server) matchingConns(f filter) map[*conn]bool {
 	return matched
 }
 
-// matchingKeys returns the auth keys that match the filter. If the filter names a place, session or
+// matchingKeys returns the auth keys that match the filter. If the filter names a session or
 // connection, these are the keys with a matching session on an open connection.
 func (s *Server) matchingKeys(f filter) map[*authKey]bool {
 	matched := map[*authKey]bool{}
@@ -81,7 +80,7 @@ func (s *Server) matchingKeys(f filter) map[*authKey]bool {
 // counts; for a login that is the bot of the token.
 func (f filter) matchesCall(k *call, account int64) bool {
 	c := k.conn
-	isOnConnection := matches(f.DC, c.dc) && matches(f.Place, c.place) && matches(f.Connection, c.id)
+	isOnConnection := matches(f.DC, c.dc) && matches(f.Connection, c.id)
 	return matches(f.Account, account) && isOnConnection &&
 		(f.Key == nil || *f.Key == hexID(k.key.key.IntID())) && (f.Session == nil || *f.Session == hexID(k.session))
 }

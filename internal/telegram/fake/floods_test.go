@@ -129,9 +129,9 @@ func TestChangedRate(t *testing.T) {
 	must(x.patch([]byte(`{"get_file":{"account":{"calls":1000}}}`)))(t)
 	x.want("ok", 0, 1, 2, 1<<20)
 	x.want("FLOOD_WAIT_1", 0, 1, 1, 1<<20) // connection 1 has used up its own rate limit, which was not changed
-	x.reset()
+	x = newLimiting(t, 1, x.initial)
 	x.want("ok", 0, 1, 1, 1<<20)
-	must(x.patch([]byte(`{"login":{"calls":1}}`)))(t)
+	must(x.patch([]byte(`{"send":{"chat":1}}`)))(t)
 	x.want("FLOOD_WAIT_100", 0, 1, 2, 1<<20)
 }
 

@@ -124,7 +124,7 @@ func TestMessageCorpus(t *testing.T) {
 			}
 			k.updateInit(tg.Layer, true)
 		}
-		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2, Place: 1})
+		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2})
 		err := k.session(int64(i+1), s).receive(context.Background(), c, len(body), &crypto.EncryptedMessageData{
 			Salt: k.salt(fuzzTime), SessionID: int64(i + 1), MessageID: id, SeqNo: 1, MessageDataLen: int32(len(body)), MessageDataWithPadding: body})
 		s.wg.Wait()

@@ -54,7 +54,4 @@ func TestInitConnection(t *testing.T) {
 	// the auth key, so the next call needs no invokeWithLayer.
 	c.nearestDC(c.send(initConnection(tg.Layer, 1, "x", "x", "x", "x", "", "")))
 	c.nearestDC(c.send(initConnection(0, 1)))
-	if v := w.stats.view(); v.Layers[-1] != 0 || v.Layers[0] != 0 {
-		t.Errorf("the statistics count calls in invalid API layers: %v", v.Layers)
-	}
 }

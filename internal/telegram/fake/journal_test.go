@@ -49,9 +49,6 @@ func TestWorldAfterRestart(t *testing.T) {
 	if err := newWorld(Options{Data: dir, Seed: 9}, nil).load(); !errors.Is(err, teleplay.ErrConflict) {
 		t.Errorf("opening the data directory with another seed returned error %v, want ErrConflict", err)
 	}
-	if err := after.reset(); err != nil || len(must(after.posts(channelID, 0, 10))(t).Messages) != 0 {
-		t.Errorf("the reset after the restart failed with error %v or left messages in the channel", err)
-	}
 }
 
 func TestDataOfOtherDCs(t *testing.T) {

@@ -27,7 +27,7 @@ func (s *Server) endDuplicatedKey(k *authKey) bool {
 	if !s.keyring.drop(k) {
 		return false
 	}
-	s.stats.duplicated(account)
+	s.stats.add(account, func(c *counter) { c.keysDuplicated.Add(1) })
 	return true
 }
 

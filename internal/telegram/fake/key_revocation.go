@@ -16,7 +16,7 @@ func (s *Server) dropKeys(f filter) int {
 	return n
 }
 
-// revokeLogins ends all logins of a bot, because its token was revoked or the bot no longer exists.
+// revokeLogins ends all logins of a bot, because its token was revoked.
 func (s *Server) revokeLogins(account int64) {
 	for _, k := range s.keyring.ofAccount(account) {
 		k.revokeLogin("AUTH_KEY_UNREGISTERED")

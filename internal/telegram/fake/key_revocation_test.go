@@ -46,7 +46,7 @@ func TestKeysByFilter(t *testing.T) {
 		filter string
 		want   int
 	}{
-		{`{}`, 3}, {`{"account":7000001}`, 2}, {`{"account":7000001,"dc":4}`, 1}, {`{"dc":2}`, 2}, {`{"place":1}`, 2}, {`{"place":2}`, 0},
+		{`{}`, 3}, {`{"account":7000001}`, 2}, {`{"account":7000001,"dc":4}`, 1}, {`{"dc":2}`, 2},
 		{`{"auth_key_id":"KEY"}`, 1}, {`{"session_id":"SESSION"}`, 1}, {`{"connection":2}`, 1},
 		{`{"connection":2,"account":7000001}`, 0}, {`{"account":7000003}`, 0},
 	} {

@@ -69,11 +69,10 @@ func fromLayer(layer int, method uint32, body []byte) []byte {
 	return out.Buf
 }
 
-// reportLayer counts an RPC call in an API layer that the server does not support, and logs it once
+// reportLayer logs an RPC call in an API layer that the server does not support, once
 // per auth key. Without the log line, the resulting errors would look like bugs of the client. The
 // server responds in gotd's layer.
 func (s *Server) reportLayer(k *authKey, layer int) {
-	s.stats.unknownLayer(layer)
 	k.mu.Lock()
 	known := k.layerLogged
 	k.layerLogged = true

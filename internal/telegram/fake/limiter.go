@@ -18,14 +18,12 @@ import (
 // ConnectionsPerAccount. Its random choices depend only on the seed and on the order of the calls.
 type limiter struct {
 	now     func() time.Time
-	seed    uint64
 	initial Limits
 
 	mu     sync.Mutex
 	rand   *rand.Rand
 	limits Limits
 	floods map[floodKey]flood
-	logins map[int64][]time.Time // for each bot id, the times of the bot's latest logins
 	rates  map[rateKey]time.Time // for each rate limit, the time from which on its unused allowance accumulates; see spend
 
 	posts    map[int64][]time.Time // for each account, the times of its posts in the last minute
@@ -68,19 +66,11 @@ const (
 )
 
 func newLimiter(o Options) *limiter {
-	l := &limiter{now: o.Now, seed: o.Seed, initial: o.Limits}
-	l.reset()
-	return l
-}
-
-// reset restores the limits with which the server was started, and ends all flood waits.
-func (l *limiter) reset() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.limits, l.reads = l.initial, map[int64][]time.Time{}
-	l.rand = rand.New(rand.NewPCG(l.seed, 0))
-	l.floods, l.logins, l.rates = map[floodKey]flood{}, map[int64][]time.Time{}, map[rateKey]time.Time{}
-	l.connects, l.posts, l.uploaded = map[string][]time.Time{}, map[int64][]time.Time{}, map[int64]int64{}
+	return &limiter{
+		now: o.Now, initial: o.Limits, limits: o.Limits, rand: rand.New(rand.NewPCG(o.Seed, 0)),
+		floods: map[floodKey]flood{}, rates: map[rateKey]time.Time{}, uploaded: map[int64]int64{},
+		posts: map[int64][]time.Time{}, reads: map[int64][]time.Time{}, connects: map[string][]time.Time{},
+	}
 }
 
 func (l *limiter) current() Limits {
@@ -177,8 +167,6 @@ func (l *limiter) startFlood(account int64, method, kind string, d time.Duration
 // random, with the probability that the limits say. The caller must hold l.mu.
 func (l *limiter) charge(account, conn int64, method string, a *callArgs) *tgerr.Error {
 	switch {
-	case method == "auth.importBotAuthorization":
-		return l.chargeLogin(account, method)
 	case account == 0 || a == nil || a.invalidPart: // the call counts toward no limit, or will fail anyway because it requests an invalid part of a file
 		return nil
 	case method == fileMethod:
@@ -237,21 +225,6 @@ func (l *limiter) chargeRead(account int64, method string, ids int) *tgerr.Error
 		return l.startFlood(account, method, floodWait, time.Minute)
 	}
 	l.reads[account] = append(reads, slices.Repeat([]time.Time{l.now()}, ids)...)
-	return nil
-}
-
-func (l *limiter) chargeLogin(bot int64, method string) *tgerr.Error {
-	limit := l.limits.Login
-	if limit.Calls == 0 {
-		return nil
-	}
-	now := l.now()
-	list := since(l.logins[bot], now.Add(-time.Duration(limit.Per)))
-	if len(list) >= limit.Calls {
-		l.logins[bot] = list
-		return l.startFlood(bot, method, floodWait, time.Duration(limit.Seconds)*time.Second)
-	}
-	l.logins[bot] = append(list, now)
 	return nil
 }
 

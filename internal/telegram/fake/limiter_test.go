@@ -56,7 +56,7 @@ func (x *testLimiter) want(want string, d time.Duration, account, conn int64, li
 }
 
 // TestFlood: a flood wait refuses one method of one account, and its error contains the remaining
-// time, rounded up to whole seconds. Changed limits do not end it, but a reset does.
+// time, rounded up to whole seconds. Changed limits do not end it.
 func TestFlood(t *testing.T) {
 	x := newLimiting(t, 1, Limits{GetFile: GetFileLimits{Probability: 1, Error: floodWait, Seconds: Seconds{3, 3}}})
 	x.want("FLOOD_WAIT_3", 0, 1, 1, 4096)
@@ -71,8 +71,6 @@ func TestFlood(t *testing.T) {
 	x.want("ok", time.Millisecond, 1, 1, 4096)
 	must(x.patch([]byte(`{"get_file":{"probability":null}}`)))(t)
 	x.want("FLOOD_WAIT_3", 0, 1, 1, 4096)
-	x.reset()
-	x.want("FLOOD_WAIT_3", 0, 1, 1, 4096) // this is a new flood wait, because the reset has ended the previous one
 }
 
 // TestRandomFloods: with a probability for flood waits, the seed alone determines which calls start
@@ -132,28 +130,6 @@ func TestByteRate(t *testing.T) {
 	x.want("ok", 1, 1, 1, 1<<20)
 }
 
-func TestLoginLimit(t *testing.T) {
-	x := newLimiting(t, 1, Limits{Login: LoginLimit{Calls: 2, Per: jsonDuration(time.Minute), Seconds: 90}})
-	login := func(d time.Duration, bot int64) string {
-		x.now = x.now.Add(d)
-		return x.call(bot, 1, "auth.importBotAuthorization", nil)
-	}
-	for _, step := range []struct {
-		after time.Duration
-		bot   int64
-		want  string
-	}{
-		{0, 1, "ok"}, {30 * time.Second, 1, "ok"}, {29 * time.Second, 1, "FLOOD_WAIT_90"}, {0, 2, "ok"},
-		{time.Second, 1, "still FLOOD_WAIT_89"}, {89 * time.Second, 1, "ok"}, {0, 1, "ok"}, {0, 1, "FLOOD_WAIT_90"},
-		// The limiter allows the third login of bot 3, because the first was a minute ago.
-		{0, 3, "ok"}, {30 * time.Second, 3, "ok"}, {30 * time.Second, 3, "ok"},
-	} {
-		if got := login(step.after, step.bot); got != step.want {
-			t.Errorf("the login with the pause before it, bot and expected result %+v returned %s", step, got)
-		}
-	}
-}
-
 func TestSendLimits(t *testing.T) {
 	x := newLimiting(t, 1, Limits{Send: SendLimits{Chat: 1, Account: 3}})
 	send := func(d time.Duration, method string, chat int64, n int) string {
@@ -196,8 +172,8 @@ func TestLimitsAreChecked(t *testing.T) {
 	for _, bad := range []string{
 		`{"get_file":{"probability":1.1}}`, `{"get_file":{"probability":-1}}`, `{"get_file":{"error":"FLOOD"}}`, `{"get_file":{"seconds":[1]}}`,
 		`{"get_file":{"seconds":[3,1]}}`, `{"get_file":{"seconds":[0,1]}}`, `{"get_file":{"seconds":[1,2,3]}}`, `{"get_file":{"account":{"calls":-1}}}`,
-		`{"get_file":{"account":{"calls":1e-9}}}`, `{"get_file":{"connection":{"packets":1}}}`, `{"login":{"per":"0s"}}`, `{"login":{"seconds":0}}`,
-		`{"login":{"calls":-1}}`, `{"connections_per_account":-1}`, `{"connect":{"connections":-1}}`,
+		`{"get_file":{"account":{"calls":1e-9}}}`, `{"get_file":{"connection":{"packets":1}}}`,
+		`{"connections_per_account":-1}`, `{"connect":{"connections":-1}}`,
 		`{"connect":{"per":"0s"}}`, `{"send":{"user":1}}`, `{"sends":1}`, `{"send":1}`, `[]`, `{`,
 	} {
 		if _, err := x.patch([]byte(bad)); !errors.Is(err, teleplay.ErrInvalid) {

@@ -14,7 +14,6 @@ import (
 type Limits struct {
 	GetFile  GetFileLimits `json:"get_file"`
 	SavePart SavePartLimit `json:"save_part"`
-	Login    LoginLimit    `json:"login"`
 	Send     SendLimits    `json:"send"`
 	Read     ReadLimit     `json:"read"`
 	// ConnectionsPerAccount is how many open connections a bot may have. A further connection gets
@@ -50,15 +49,6 @@ type SavePartLimit struct {
 type Rate struct {
 	Calls float64 `json:"calls"`
 	Bytes float64 `json:"bytes"`
-}
-
-// LoginLimit limits how often one bot may log in: Calls times within Per, or without a limit if
-// Calls is 0. A further login starts a flood wait of Seconds, in which the server refuses the bot's
-// logins.
-type LoginLimit struct {
-	Per     jsonDuration `json:"per"` // period in which a bot's logins are counted; 0 in Options = 10m
-	Calls   int          `json:"calls"`
-	Seconds int          `json:"seconds"` // length of the flood wait after too many logins, in seconds; 0 in Options = 1000
 }
 
 // ConnectLimit limits how many new connections one address of a DC accepts: Connections within Per,
@@ -109,8 +99,6 @@ func (l Limits) withDefaults() Limits {
 	l.GetFile.Seconds = cmp.Or(l.GetFile.Seconds, Seconds{1, 3})
 	l.SavePart.Error = cmp.Or(l.SavePart.Error, floodBoth)
 	l.SavePart.Seconds = cmp.Or(l.SavePart.Seconds, Seconds{1, 3})
-	l.Login.Per = cmp.Or(l.Login.Per, jsonDuration(10*time.Minute))
-	l.Login.Seconds = cmp.Or(l.Login.Seconds, 1000)
 	l.Connect.Per = cmp.Or(l.Connect.Per, jsonDuration(10*time.Second))
 	return l
 }
@@ -127,12 +115,10 @@ func (l Limits) check() error {
 		return invalid("the probability of a flood wait (get_file.probability) must be from 0 to 1, not %v", f.Probability)
 	case l.SavePart.Bytes < 0 || l.Send.PostsPerMinute < 0 || l.Read.IDsPerMinute < 0:
 		return invalid("the limits save_part.bytes, send.posts_per_minute and read.ids_per_minute must be 0 or more")
-	case l.Login.Per <= 0 || l.Connect.Per <= 0:
-		return invalid("the limits login.per and connect.per must be positive durations")
-	case l.Login.Seconds < 1 || l.Login.Seconds > maxSeconds:
-		return invalid("login.seconds, the flood wait after too many logins, must be from 1 to %d", maxSeconds)
-	case l.Login.Calls < 0 || l.ConnectionsPerAccount < 0 || l.Connect.Connections < 0:
-		return invalid("the limits login.calls, connections_per_account and connect.connections must be 0 or more")
+	case l.Connect.Per <= 0:
+		return invalid("the limit connect.per must be a positive duration")
+	case l.ConnectionsPerAccount < 0 || l.Connect.Connections < 0:
+		return invalid("the limits connections_per_account and connect.connections must be 0 or more")
 	}
 	for _, rate := range l.rates() {
 		if rate != 0 && (rate < minRate || rate > maxRate) {

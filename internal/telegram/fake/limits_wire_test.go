@@ -76,7 +76,7 @@ func (w *testServer) postFile(account int64, dc int, size int64) *tg.UploadGetFi
 
 const noLimits = `{"get_file":{"probability":0,"error":"both","seconds":[1,3],"account":{"calls":0,"bytes":0},"connection":{"calls":0,"bytes":0}},` +
 	`"save_part":{"bytes":0,"error":"both","seconds":[1,3]},` +
-	`"login":{"per":"10m0s","calls":0,"seconds":1000},"send":{"chat":0,"account":0,"posts_per_minute":0},"read":{"ids_per_minute":0},` +
+	`"send":{"chat":0,"account":0,"posts_per_minute":0},"read":{"ids_per_minute":0},` +
 	`"connections_per_account":0,"connect":{"per":"10s","connections":0}}`
 
 func TestLimitsOverControl(t *testing.T) {
@@ -126,16 +126,14 @@ func TestLimitsOverControl(t *testing.T) {
 	}
 }
 
-// TestResetOfLimits: POST /reset restores the limits and settings with which the server was
-// started.
-func TestResetOfLimits(t *testing.T) {
+// TestNullRestoresOptions: null restores the limits and settings with which the server was started.
+func TestNullRestoresOptions(t *testing.T) {
 	w := startWithOptions(t, Options{Limits: Limits{Send: SendLimits{Chat: 1}}, ReferenceTTL: 3 * time.Second})
 	first := w.control("GET", "/limits", "", http.StatusOK)
-	w.control("PATCH", "/limits", `{"send":{"chat":0},"login":{"calls":5}}`, http.StatusOK)
-	w.control("PATCH", "/settings", `{"reference_ttl":"9s"}`, http.StatusOK)
-	w.control("POST", "/reset", "", http.StatusOK)
+	w.control("PATCH", "/limits", `{"send":{"chat":0}}`, http.StatusOK)
+	w.control("PATCH", "/limits", `{"send":null}`, http.StatusOK)
 	if got := w.control("GET", "/limits", "", http.StatusOK); got != first || !strings.Contains(got, `"send":{"chat":1,"account":0,`) {
-		t.Errorf("the limits are %s after a reset, want those of the start: %s", got, first)
+		t.Errorf("the limits are %s after null, want those of the start: %s", got, first)
 	}
 	for _, patch := range []string{"{}", `{"reference_ttl":"9s"}`, `{"reference_ttl":null}`} {
 		want := `"reference_ttl":"3s"`
@@ -163,11 +161,12 @@ func TestReferenceTTLOption(t *testing.T) {
 	}
 }
 
-// TestLoginFlood: the limit of logins applies to the bot, even if it uses a new auth key for each
+// TestLoginFlood: a flood wait for logins applies to the bot, even if it uses a new auth key for each
 // login. The statistics count the logins for the bot.
 func TestLoginFlood(t *testing.T) {
 	clock := newTestClock()
-	w := startWithOptions(t, Options{Now: clock.now, Limits: Limits{Login: LoginLimit{Calls: 1, Per: jsonDuration(time.Hour), Seconds: 60}}})
+	w := startWithOptions(t, Options{Now: clock.now})
+	w.orderFault(`{"method":"auth.importBotAuthorization","nth":2,"do":{"error":{"code":420,"message":"FLOOD_WAIT_60"}}}`)
 	login := func(bot int) string {
 		c := w.client(0)
 		return c.result(c.send(layered(tg.Layer, &tg.AuthImportBotAuthorizationRequest{APIID: 1, APIHash: "x", BotAuthToken: w.world.bots()[bot].Token})))

@@ -21,14 +21,13 @@ type pipe struct {
 	changed       sync.Cond
 	buf           []byte
 	readErr       error // error that reads return at once, even if buf still has bytes
-	writeErr      error // error that writes return; reads still get the rest of buf and then errAfterBuf
-	errAfterBuf   error
+	writeErr      error // error that writes return; reads still get the rest of buf and then io.EOF
 	readDeadline  deadline
 	writeDeadline deadline
 }
 
 func newPipe() *pipe {
-	p := &pipe{errAfterBuf: io.EOF}
+	p := new(pipe)
 	p.changed.L = &p.mu
 	return p
 }
@@ -52,7 +51,7 @@ func (p *pipe) read(b []byte) (int, error) {
 			p.changed.Broadcast()
 			return n, nil
 		case p.writeErr != nil:
-			return 0, p.errAfterBuf
+			return 0, io.EOF
 		}
 		p.changed.Wait()
 	}
@@ -172,15 +171,6 @@ func (s *memoryConn) Close() error {
 		s.out.closeWith(nil, net.ErrClosed)
 	}
 	return nil
-}
-
-// resetAfterData closes the connection. The other end can still read what was sent, and then gets a
-// reset.
-func (s *memoryConn) resetAfterData() {
-	s.out.mu.Lock()
-	s.out.errAfterBuf = syscall.ECONNRESET
-	s.out.mu.Unlock()
-	_ = s.Close()
 }
 
 func (s *memoryConn) SetReadDeadline(t time.Time) error {

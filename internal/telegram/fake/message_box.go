@@ -12,8 +12,8 @@ import (
 type messageBox struct {
 	Last int32 `json:"last"` // id of the newest message in the message box
 	PTS  int   `json:"pts"`  // pts (number) of the newest event; starts at 1, because TDLib drops an update with pts ≤ pts_count
-	// Floor is the oldest pts from which getDifference can list all later events. POST /reset
-	// raises it.
+	// Floor is the oldest pts from which getDifference can list all later events. POST
+	// /channels/{id}/skip raises it.
 	Floor int `json:"floor,omitempty"`
 	// QTS is how many changes of roles in channels the box's bot was told. Telegram numbers these
 	// events separately from messages.
@@ -187,8 +187,7 @@ func (w *world) view(m chatMessage) messageView {
 		v.Buttons = [][]button{}
 	}
 	if m.Document != 0 {
-		s := w.documentView(w.db.documents.rows[m.Document])
-		v.Media = &s
+		v.Media = new(w.db.documents.rows[m.Document].view())
 	}
 	return v
 }

@@ -32,7 +32,7 @@ func (s *Server) pageRoutes(mux *http.ServeMux) {
 			w.WriteHeader(http.StatusNoContent)
 		default:
 			w.Header().Set("Content-Type", "image/jpeg")
-			w.Header().Set("Cache-Control", "no-store") // browsers must not keep thumbnails, because POST /reset deletes the files
+			w.Header().Set("Cache-Control", "no-store") // browsers must not keep thumbnails, because the next fake on this port uses the same ids
 			http.ServeContent(w, r, "", time.Time{}, picture)
 		}
 	})

@@ -1,11 +1,7 @@
 package fake
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
-	"reflect"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -92,68 +88,11 @@ func (s Shape) rate() int64 {
 	return s.Rate
 }
 
-// partialShape is the JSON form of a Shape. Fields may be missing.
-type partialShape struct {
-	RTT         *jsonDuration `json:"rtt,omitempty"`
-	Jitter      *jsonDuration `json:"jitter,omitempty"`
-	Rate        *int64        `json:"rate,omitempty"`
-	AccountRate *int64        `json:"account_rate,omitempty"`
-	Uplink      *int64        `json:"uplink,omitempty"`
-	Downlink    *int64        `json:"downlink,omitempty"`
-	Queue       *jsonDuration `json:"queue,omitempty"`
-	ForeignUp   *jsonDuration `json:"foreign_up,omitempty"`
-	ForeignDown *jsonDuration `json:"foreign_down,omitempty"`
-	SlowStart   *bool         `json:"slow_start,omitempty"`
-	Think       *jsonDuration `json:"think,omitempty"`
-}
-
-// applyTo returns the simulated network s, but with the values that are set in p.
-func (p partialShape) applyTo(s Shape) Shape {
-	setIfGiven(&s.RTT, (*time.Duration)(p.RTT))
-	setIfGiven(&s.Jitter, (*time.Duration)(p.Jitter))
-	setIfGiven(&s.Rate, p.Rate)
-	setIfGiven(&s.AccountRate, p.AccountRate)
-	setIfGiven(&s.Uplink, p.Uplink)
-	setIfGiven(&s.Downlink, p.Downlink)
-	setIfGiven(&s.Queue, (*time.Duration)(p.Queue))
-	setIfGiven(&s.ForeignUp, (*time.Duration)(p.ForeignUp))
-	setIfGiven(&s.ForeignDown, (*time.Duration)(p.ForeignDown))
-	setIfGiven(&s.SlowStart, p.SlowStart)
-	setIfGiven(&s.Think, (*time.Duration)(p.Think))
-	return s
-}
-
-func setIfGiven[T any](to *T, v *T) {
-	if v != nil {
-		*to = *v
-	}
-}
-
-// allFields returns the JSON form of the Shape s, in which no field is missing.
-func (s Shape) allFields() partialShape {
-	rtt, jitter, think := jsonDuration(s.RTT), jsonDuration(s.Jitter), jsonDuration(s.Think)
-	return partialShape{
-		RTT:         &rtt,
-		Jitter:      &jitter,
-		Rate:        &s.Rate,
-		AccountRate: &s.AccountRate,
-		Uplink:      &s.Uplink,
-		Downlink:    &s.Downlink,
-		Queue:       (*jsonDuration)(&s.Queue),
-		ForeignUp:   (*jsonDuration)(&s.ForeignUp),
-		ForeignDown: (*jsonDuration)(&s.ForeignDown),
-		SlowStart:   &s.SlowStart,
-		Think:       &think,
-	}
-}
-
 // network has the settings of the simulated network for all connections, and the bandwidth that the
 // connections of each account share.
 type network struct {
-	initial Shape
-	dcs     []int
-
-	settings atomic.Pointer[networkSettings]
+	initial  Shape
+	current  atomic.Pointer[Shape]
 	uplink   sharedRate
 	downlink sharedRate
 
@@ -161,120 +100,61 @@ type network struct {
 	sharedRates map[int64]*sharedRate // the bandwidth that the connections of each account share, by account id
 }
 
-// networkSettings are the settings of the simulated network in GET and PATCH /network: for all
-// connections (default), and for single DCs, places and accounts. If several of them set the same
-// value for a connection, the last one in this order wins. A networkSettings is never changed, only
-// replaced by a new one.
+// networkSettings are the settings of the simulated network in GET and PATCH /network.
 type networkSettings struct {
-	Default  partialShape           `json:"default"`
-	DCs      map[int]partialShape   `json:"dcs"`
-	Places   map[int]partialShape   `json:"places"`
-	Accounts map[int64]partialShape `json:"accounts"`
-
-	unshaped bool // whether the simulated network delays and limits no connection
+	Default jsonShape `json:"default"`
 }
 
-func newNetwork(start Shape, dcs []int) *network {
-	n := &network{initial: start, dcs: dcs, sharedRates: map[int64]*sharedRate{}}
-	n.reset()
+// jsonShape is the JSON form of a Shape.
+type jsonShape struct {
+	RTT         jsonDuration `json:"rtt"`
+	Jitter      jsonDuration `json:"jitter"`
+	Rate        int64        `json:"rate"`
+	AccountRate int64        `json:"account_rate"`
+	Uplink      int64        `json:"uplink"`
+	Downlink    int64        `json:"downlink"`
+	Queue       jsonDuration `json:"queue"`
+	ForeignUp   jsonDuration `json:"foreign_up"`
+	ForeignDown jsonDuration `json:"foreign_down"`
+	SlowStart   bool         `json:"slow_start"`
+	Think       jsonDuration `json:"think"`
+}
+
+func (s Shape) settings() networkSettings {
+	return networkSettings{jsonShape{
+		jsonDuration(s.RTT), jsonDuration(s.Jitter), s.Rate, s.AccountRate, s.Uplink, s.Downlink,
+		jsonDuration(s.Queue), jsonDuration(s.ForeignUp), jsonDuration(s.ForeignDown), s.SlowStart, jsonDuration(s.Think),
+	}}
+}
+
+func (j jsonShape) shape() Shape {
+	return Shape{
+		time.Duration(j.RTT), time.Duration(j.Jitter), j.Rate, j.AccountRate, j.Uplink, j.Downlink,
+		time.Duration(j.Queue), time.Duration(j.ForeignUp), time.Duration(j.ForeignDown), j.SlowStart, time.Duration(j.Think),
+	}
+}
+
+func newNetwork(start Shape) *network {
+	n := &network{initial: start, sharedRates: map[int64]*sharedRate{}}
+	n.current.Store(&start)
 	return n
 }
 
-// reset restores the simulated network with which the server was started.
-func (n *network) reset() {
-	n.settings.Store(&networkSettings{
-		unshaped: n.initial == Shape{},
-		DCs:      map[int]partialShape{},
-		Places:   map[int]partialShape{},
-		Accounts: map[int64]partialShape{},
-	})
-}
+func (n *network) shape() Shape { return *n.current.Load() }
 
-func (n *network) shape(dc, place int, account int64) Shape {
-	r := n.settings.Load()
-	if r.unshaped {
-		return Shape{}
-	}
-	s := r.Default.applyTo(n.initial)
-	s = r.DCs[dc].applyTo(s)
-	s = r.Places[place].applyTo(s)
-	return r.Accounts[account].applyTo(s)
-}
-
-// view returns the settings of the simulated network for GET /network. In the settings for all
-// connections (default) no field is missing, even if it was never set.
-func (n *network) view() networkSettings {
-	v := *n.settings.Load()
-	v.Default = v.Default.applyTo(n.initial).allFields()
-	return v
-}
-
-// patch merges a JSON object into the settings of the simulated network, also into nested objects.
-// null removes a setting.
+// patch merges a JSON object into the settings of the simulated network. null restores the value
+// from the server's start.
 func (n *network) patch(patch []byte) (networkSettings, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if err := checkFieldNames(patch, reflect.TypeFor[networkSettings](), ""); err != nil {
-		// Check the names of the settings here, because mergePatch would accept an unknown setting
-		// whose value is null.
-		return networkSettings{}, err
-	}
-	var fields map[string]any
-	d := json.NewDecoder(bytes.NewReader(patch))
-	d.UseNumber()
-	if err := d.Decode(&fields); err != nil || fields == nil || d.More() {
-		return networkSettings{}, invalid("the body must be one JSON object")
-	}
-	old, err := json.Marshal(n.settings.Load())
+	merged, err := merge(n.shape().settings(), n.initial.settings(), patch)
 	if err != nil {
-		return networkSettings{}, err
+		return merged, err
 	}
-	var current map[string]any
-	d = json.NewDecoder(bytes.NewReader(old))
-	d.UseNumber()
-	if err := d.Decode(&current); err != nil {
-		return networkSettings{}, err
+	next := merged.Default.shape()
+	if err := next.Check(); err != nil {
+		return merged, err
 	}
-	merged, err := json.Marshal(mergePatch(current, fields))
-	if err != nil {
-		return networkSettings{}, err
-	}
-	next := &networkSettings{DCs: map[int]partialShape{}, Places: map[int]partialShape{}, Accounts: map[int64]partialShape{}}
-	if err := decodeObject(next, merged); err != nil {
-		return networkSettings{}, err
-	}
-	if err := n.check(next); err != nil {
-		return networkSettings{}, err
-	}
-	next.unshaped = next.Default.applyTo(n.initial) == Shape{} && len(next.DCs) == 0 && len(next.Places) == 0 && len(next.Accounts) == 0
-	n.settings.Store(next)
-	return n.view(), nil
-}
-
-func (n *network) check(s *networkSettings) error {
-	list := []partialShape{s.Default}
-	for dc, p := range s.DCs {
-		if !slices.Contains(n.dcs, dc) {
-			return invalid("there is no DC %d; the DCs are %v", dc, n.dcs)
-		}
-		list = append(list, p)
-	}
-	for place, p := range s.Places {
-		if place != onlyPlace {
-			return invalid("there is no place %d; there is only place %d", place, onlyPlace)
-		}
-		list = append(list, p)
-	}
-	for account, p := range s.Accounts {
-		if account < 0 {
-			return invalid("an account must be a bot's id, or 0 for clients that are not logged in, not %d", account)
-		}
-		list = append(list, p)
-	}
-	for _, p := range list {
-		if err := p.applyTo(Shape{}).Check(); err != nil {
-			return err
-		}
-	}
-	return nil
+	n.current.Store(&next)
+	return merged, nil
 }

@@ -32,38 +32,31 @@ func patchNetwork(t *testing.T, s *Server, body string) string {
 }
 
 // TestNetworkSettings: PATCH /network changes only the fields that it contains, at every depth, and
-// null removes a field. If several settings contain the same field, that of the account counts,
-// otherwise that of the place, then that of the DC, and then the default.
+// null restores the value of the start.
 func TestNetworkSettings(t *testing.T) {
 	s, err := New(Options{Memory: true, Network: Shape{RTT: 40 * time.Millisecond, Rate: 1_000_000}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	const standard = `{"default":{"rtt":"40ms","jitter":"0s","rate":1000000,"account_rate":0,"uplink":0,"downlink":0,` +
-		`"queue":"0s","foreign_up":"0s","foreign_down":"0s","slow_start":false,"think":"0s"},` +
-		`"dcs":{},"places":{},"accounts":{}}`
+		`"queue":"0s","foreign_up":"0s","foreign_down":"0s","slow_start":false,"think":"0s"}}`
 	if _, got := callControl(t, s, http.MethodGet, "/network", ""); got != standard {
 		t.Errorf("GET /network of a new server returned %s, want the network shape of its options", got)
 	}
 	for _, step := range []struct{ patch, want string }{
-		{`{"dcs":{"4":{"rtt":"80ms","rate":7000}}}`, strings.Replace(standard, `"dcs":{}`, `"dcs":{"4":{"rtt":"80ms","rate":7000}}`, 1)},
-		{`{"dcs":{"4":{"rate":null}},"default":{"think":"1ms"}}`,
-			strings.NewReplacer(`"dcs":{}`, `"dcs":{"4":{"rtt":"80ms"}}`, `"think":"0s"`, `"think":"1ms"`).Replace(standard)},
-		{`{"default":{"think":null},"dcs":{"4":null},"accounts":{"7000002":{"slow_start":true}}}`,
-			strings.Replace(standard, `"accounts":{}`, `"accounts":{"7000002":{"slow_start":true}}`, 1)},
-		{`{"default":null,"accounts":null}`, standard},
+		{`{"default":{"rtt":"80ms","rate":7000}}`, strings.NewReplacer("40ms", "80ms", "1000000", "7000").Replace(standard)},
+		{`{"default":{"rate":null,"think":"1ms"}}`, strings.NewReplacer("40ms", "80ms", `"think":"0s"`, `"think":"1ms"`).Replace(standard)},
+		{`{"default":null}`, standard},
 	} {
 		if got := patchNetwork(t, s, step.patch); got != step.want {
 			t.Errorf("PATCH /network with %s returned\n     %s\nwant %s", step.patch, got, step.want)
 		}
 	}
 	for _, wrong := range []string{
-		``, `[]`, `null`, `{} {}`, `{"rtt":"1ms"}`, `{"default":{"rtt":"-1ms"}}`, `{"default":{"rtt":"2m"}}`, `{"default":{"rate":-1}}`,
+		``, `[]`, `{} {}`, `{"rtt":"1ms"}`, `{"default":{"rtt":"-1ms"}}`, `{"default":{"rtt":"2m"}}`, `{"default":{"rate":-1}}`,
 		`{"default":{"rate":99}}`, `{"default":{"account_rate":1}}`, `{"default":{"uplink":1}}`,
 		`{"default":{"downlink":1}}`, `{"default":{"speed":1}}`, `{"default":{"rtt":5}}`, `{"default":7}`,
-		`{"dcs":{"3":{"rtt":"1ms"}}}`, `{"dcs":{"x":{}}}`, `{"places":{"0":{}}}`, `{"places":{"2":{}}}`, `{"default":{"RTT":"1s"}}`,
-		`{"default":{"Rtt":null}}`, `{"Default":{}}`, `{"default":{"rtt":"1s"},"Places":null}`,
-		`{"dcs":{"4":{"Rate":7000}}}`, `{"accounts":{"-1":{}}}`, `{"accounts":{"7000001":{"jitter":"1h"}}}`,
+		`{"default":{"RTT":"1s"}}`, `{"default":{"Rtt":null}}`, `{"Default":{}}`, `{"default":{"jitter":"1h"}}`,
 	} {
 		if status, body := callControl(t, s, http.MethodPatch, "/network", wrong); status != http.StatusBadRequest || !strings.Contains(body, `"bad_request"`) {
 			t.Errorf("PATCH /network with the invalid body %s returned status %d: %s, want status 400 and bad_request", wrong, status, body)
@@ -72,26 +65,12 @@ func TestNetworkSettings(t *testing.T) {
 	if _, got := callControl(t, s, http.MethodGet, "/network", ""); got != standard {
 		t.Errorf("invalid patches have changed the network settings to %s", got)
 	}
-	patchNetwork(t, s, `{"default":{"rtt":"1s"},"places":{"1":{"rtt":"2s"}},"accounts":{"9":{"rtt":"4s"}},"dcs":{"4":{"rtt":"3s","think":"5s"}}}`)
-	for _, c := range []struct {
-		dc, place int
-		account   int64
-		want      Shape
-	}{
-		{2, 3, 8, Shape{RTT: time.Second, Rate: 1_000_000}},
-		{4, 3, 8, Shape{RTT: 3 * time.Second, Rate: 1_000_000, Think: 5 * time.Second}},
-		{4, 1, 8, Shape{RTT: 2 * time.Second, Rate: 1_000_000, Think: 5 * time.Second}},
-		{4, 1, 9, Shape{RTT: 4 * time.Second, Rate: 1_000_000, Think: 5 * time.Second}},
-	} {
-		if got := s.network.shape(c.dc, c.place, c.account); got != c.want {
-			t.Errorf("a connection with DC, place, account and expected shape %+v has the network shape %+v", c, got)
-		}
-	}
-	if status, body := callControl(t, s, http.MethodPost, "/reset", ""); status != http.StatusOK {
-		t.Fatalf("POST /reset returned status %d: %s", status, body)
-	}
-	if _, got := callControl(t, s, http.MethodGet, "/network", ""); got != standard {
-		t.Errorf("the network settings are %s after a reset, want those of the start", got)
+	patchNetwork(t, s, `{"default":{"rtt":"1s","jitter":"2s","rate":300,"account_rate":400,"uplink":500,"downlink":600,`+
+		`"queue":"7s","foreign_up":"8s","foreign_down":"9s","slow_start":true,"think":"10s"}}`)
+	want := Shape{RTT: time.Second, Jitter: 2 * time.Second, Rate: 300, AccountRate: 400, Uplink: 500, Downlink: 600,
+		Queue: 7 * time.Second, ForeignUp: 8 * time.Second, ForeignDown: 9 * time.Second, SlowStart: true, Think: 10 * time.Second}
+	if got := s.network.shape(); got != want || got.settings().Default.shape() != want {
+		t.Errorf("the network shape is %+v, want %+v", got, want)
 	}
 	if _, err := New(Options{Network: Shape{Rate: 5}}); err == nil {
 		t.Error("New accepted a network shape with an invalid rate, want an error")
@@ -119,12 +98,12 @@ func TestNetworkOfOpenConnections(t *testing.T) {
 			}
 		}
 		// Remove a low rate limit while most of a response is still queued.
-		patchNetwork(t, w.Server, `{"accounts":{"7":{"rate":1000}}}`)
+		patchNetwork(t, w.Server, `{"default":{"rate":1000}}`)
 		begun := time.Now()
 		id := c.ask(1 << 20)
 		synctest.Wait()
 		time.Sleep(time.Second)
-		patchNetwork(t, w.Server, `{"accounts":{"7":{"rate":null}}}`)
+		patchNetwork(t, w.Server, `{"default":{"rate":null}}`)
 		c.response(id)
 		if took := time.Since(begun); took > time.Second+pieceMin*time.Millisecond {
 			t.Errorf("the response arrived %v after the request, but the rate limit was removed after 1s", took)

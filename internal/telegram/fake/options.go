@@ -40,15 +40,15 @@ type Options struct {
 	// DCs are the ids of the data centres. Bots belong to the first one unless they are created
 	// with another DC. nil = 2, 4.
 	DCs []int
-	// Bots and Users are how many bots and users there are after POST /reset, and at the start if
-	// there is no stored data; 0 = 4 bots, 1 user.
+	// Bots and Users are how many bots and users there are at the start if there is no stored
+	// data; 0 = 4 bots, 1 user.
 	Bots, Users int
 	// Network is the simulated network of all connections until the control API changes it.
 	Network Shape
-	// Limits are the limits for calls and connections at the start and after POST /reset.
+	// Limits are the limits for calls and connections at the start.
 	Limits Limits
-	// ReferenceTTL is the lifetime of file references at the start and after POST /reset. 0 = 1h,
-	// or at the start the lifetime that the data directory has stored.
+	// ReferenceTTL is the lifetime of file references at the start. 0 = 1h, or the lifetime
+	// that the data directory has stored.
 	ReferenceTTL time.Duration
 	Log          *slog.Logger     // the log of the server; nil = the server logs nothing
 	Now          func() time.Time // function from which the server gets the current time; nil = time.Now

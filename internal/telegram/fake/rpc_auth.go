@@ -58,7 +58,7 @@ func (w *world) importBot(c *call, r *tg.AuthImportBotAuthorizationRequest) (bin
 	case c.awayFrom(b.DC):
 		return nil, refuse(303, fmt.Sprintf("USER_MIGRATE_%d", b.DC))
 	}
-	c.server.stats.loggedIn(b.ID)
+	c.server.stats.add(b.ID, func(c *counter) { c.logins.Add(1) })
 	return w.logIn(c, b.ID), nil
 }
 
@@ -77,7 +77,7 @@ func (w *world) logIn(c *call, account int64) bin.Encoder {
 func (w *world) exportAuthorization(c *call, r *tg.AuthExportAuthorizationRequest) (bin.Encoder, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !slices.Contains(w.dcs, r.DCID) || (r.DCID == c.dc && w.settings().ExportToOwnDC != "allow") {
+	if !slices.Contains(w.dcs, r.DCID) || r.DCID == c.dc {
 		return nil, refuse(400, "DC_ID_INVALID")
 	}
 	maps.DeleteFunc(w.exports, func(_ string, e exportedLogin) bool { return !w.now().Before(e.until) })

@@ -9,7 +9,7 @@ import (
 )
 
 // botDeleteLimit is the age from which on a bot may not delete a channel post, whatever its rights
-// are. The setting delete_old_posts removes this limit.
+// are.
 const botDeleteLimit = 48 * time.Hour
 
 func (w *world) deleteChannelMessages(c *call, r *tg.ChannelsDeleteMessagesRequest) (bin.Encoder, error) {
@@ -29,7 +29,7 @@ func (w *world) deleteChannelMessages(c *call, r *tg.ChannelsDeleteMessagesReque
 			switch old := ok && w.now().Sub(time.Unix(m.Date, 0)) >= botDeleteLimit; {
 			case old && w.settings().SkipOldPosts:
 				continue
-			case old && !w.settings().DeleteOldPosts:
+			case old:
 				return refuse(403, "MESSAGE_DELETE_FORBIDDEN")
 			case !ok || member.hasRight(rightDelete) || (m.From == c.account && member.hasRight(rightPost)):
 			case m.From == c.account:

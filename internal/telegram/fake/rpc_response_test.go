@@ -28,7 +28,7 @@ func TestAckTime(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2, Place: 1})
+		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2})
 		ss := k.session(1, s)
 		ss.conn = c
 		pass := func(d time.Duration, want int) {

@@ -89,10 +89,7 @@ func (w *world) replyTo(to target, reply tg.InputReplyToClass) (int32, error) {
 		return 0, refuse(400, "REPLY_MESSAGE_ID_INVALID")
 	}
 	old, ok := w.find(to.box, int32(id))
-	switch {
-	case !ok && w.settings().ReplyToDeleted:
-		return 0, nil
-	case !ok || old.Chat != to.user:
+	if !ok || old.Chat != to.user {
 		return 0, refuse(400, "REPLY_MESSAGE_ID_INVALID")
 	}
 	return old.ID, nil
@@ -198,7 +195,7 @@ func (w *world) storedFile(account, id, hash int64, reference []byte, photo bool
 }
 
 // randomKey is a random_id that a bot has used to send a message. The bot cannot use it for another
-// message before POST /reset.
+// message.
 type randomKey struct {
 	Account int64 `json:"account"`
 	Random  int64 `json:"random"`

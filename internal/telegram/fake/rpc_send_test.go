@@ -91,10 +91,8 @@ func TestReplies(t *testing.T) {
 		_, err := reply(to)
 		refused(t, err, 400, "REPLY_MESSAGE_ID_INVALID")
 	}
-	must(b.changeSettings([]byte(`{"reply_to_deleted":true}`)))(t)
-	// The bot sends a reply to message 1, which exists, a reply to message 2, which was deleted,
-	// and a message with the reply id 0, which is no reply.
-	for to, want := range map[int]bool{1: true, 2: false, 0: false} {
+	// The bot sends a reply to message 1, which exists, and a message with the reply id 0, which is no reply.
+	for to, want := range map[int]bool{1: true, 0: false} {
 		m := must(reply(to))(t).Updates[1].(*tg.UpdateNewMessage).Message.(*tg.Message)
 		if (m.ReplyTo != nil) != want {
 			t.Errorf("the reply to message %d has the reply header %v, want one only if that message exists", to, m.ReplyTo)

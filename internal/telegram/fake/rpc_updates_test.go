@@ -89,7 +89,7 @@ func TestDeleteInChannel(t *testing.T) {
 
 // TestDeleteOldPost: a bot cannot delete posts that are 48 hours old or older. A call that contains
 // such a post fails and deletes nothing. With the setting skip_old_posts it succeeds, but deletes
-// only newer posts. The setting delete_old_posts removes the limit.
+// only newer posts.
 func TestDeleteOldPost(t *testing.T) {
 	b := newTestWorld(t, Options{})
 	must(b.post(channelID, []item{{Media: film(1, 10)}}))(t)
@@ -103,14 +103,12 @@ func TestDeleteOldPost(t *testing.T) {
 	if p := must(b.posts(channelID, 0, 10))(t); len(p.Messages) != 2 {
 		t.Errorf("%d posts are left after the refused deletion, want 2", len(p.Messages))
 	}
-	for i, settings := range []string{`{"skip_old_posts":true}`, `{"skip_old_posts":false,"delete_old_posts":true}`} {
-		must(b.changeSettings([]byte(settings)))(t)
-		if err := remove(); err != nil {
-			t.Error(err)
-		}
-		if p := must(b.posts(channelID, 0, 10))(t); len(p.Messages) != 1-i {
-			t.Errorf("after a deletion with the settings %s, %d posts are left, want %d", settings, len(p.Messages), 1-i)
-		}
+	must(b.changeSettings([]byte(`{"skip_old_posts":true}`)))(t)
+	if err := remove(); err != nil {
+		t.Error(err)
+	}
+	if p := must(b.posts(channelID, 0, 10))(t); len(p.Messages) != 1 {
+		t.Errorf("after a deletion with the setting skip_old_posts, %d posts are left, want 1", len(p.Messages))
 	}
 }
 

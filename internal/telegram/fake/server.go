@@ -102,11 +102,11 @@ func newWithoutWorld(o Options) *Server {
 	k := newClock(o.Now)
 	// Statistics, limits and faults use the true time, not the clock that clients see and that the
 	// control API can change.
-	st, limits, list := newStats(o.Now), newLimiter(o), newFaultList(o)
+	st, limits, list := newStats(o.Now), newLimiter(o), &faultList{now: o.Now}
 	o.Now = k.now
 	return &Server{
 		opt: o, dcs: dcs, log: o.Log, rsa: rsaKey(o.Seed), typeNames: tg.TypesMap(), keyring: newKeyring(o),
-		clock: k, cipher: crypto.NewServerCipher(o.Rand), network: newNetwork(o.Network, o.DCs),
+		clock: k, cipher: crypto.NewServerCipher(o.Rand), network: newNetwork(o.Network),
 		stats: st, calls: newCallLog(), sessionLog: newSessionLog(), limits: limits, faults: list,
 		ready: make(chan struct{}), conns: map[*conn]bool{}, memoryListeners: map[string]*memoryListener{},
 	}

@@ -142,11 +142,9 @@ func TestAckWhileWorldIsBusy(t *testing.T) {
 		t.Error("the server acknowledged a call only after the lock that the call waited for was released, want an earlier acknowledgment")
 	}
 	c.response(id)
-	if err := w.world.reset(); err != nil {
-		t.Fatal(err)
-	}
+	must(w.world.changeSettings([]byte(`{"ack_after":null}`)))(t)
 	if got, want := w.ackAfter(), time.Duration(defaultSettings().AckAfter); got != want {
-		t.Errorf("the setting ack_after is %v after a reset, want %v", got, want)
+		t.Errorf("the setting ack_after is %v after null, want %v", got, want)
 	}
 }
 

@@ -19,15 +19,13 @@ func (s *mtprotoSession) handle(ctx context.Context, c *conn, m mtprotoMessage) 
 			s.acked(r.MsgIDs[:min(len(r.MsgIDs), ackMax)])
 		}
 	case mt.PingRequestTypeID:
-		if r, ok := decodeService[mt.PingRequest](s, c, m); ok && !s.pingFault(c) {
+		if r, ok := decodeService[mt.PingRequest](s, c, m); ok {
 			s.notify(c, &mt.Pong{MsgID: m.id, PingID: r.PingID})
 		}
 	case mt.PingDelayDisconnectRequestTypeID:
 		if r, ok := decodeService[mt.PingDelayDisconnectRequest](s, c, m); ok {
 			c.disconnectAfter(time.Duration(r.DisconnectDelay) * time.Second)
-			if !s.pingFault(c) {
-				s.notify(c, &mt.Pong{MsgID: m.id, PingID: r.PingID})
-			}
+			s.notify(c, &mt.Pong{MsgID: m.id, PingID: r.PingID})
 		}
 	case mt.GetFutureSaltsRequestTypeID:
 		if r, ok := decodeService[mt.GetFutureSaltsRequest](s, c, m); ok {

@@ -1,9 +1,6 @@
 package fake
 
-import (
-	"cmp"
-	"time"
-)
+import "time"
 
 // settings are the rules of the fake Telegram that a test can read and change by GET and PATCH
 // /settings.
@@ -13,18 +10,13 @@ type settings struct {
 	// and returns the message that was sent first (repeat).
 	RandomIDDuplicate string       `json:"random_id_duplicate"`
 	AckAfter          jsonDuration `json:"ack_after"`
-	QueryLife         jsonDuration `json:"query_life"`
 	DifferenceSlice   int          `json:"difference_slice"`
 	DifferenceTooLong bool         `json:"difference_too_long"`
 	ChannelReach      int          `json:"channel_reach,omitempty"`       // how many events getChannelDifference reaches back; 0 = channelReach
-	ExportToOwnDC     string       `json:"export_to_own_dc"`              // what auth.exportAuthorization does if a bot names the DC that it is calling: error or allow
-	DeleteOldPosts    bool         `json:"delete_old_posts"`              // bots may delete channel posts that are older than 48 hours
 	SkipOldPosts      bool         `json:"skip_old_posts"`                // a bot that deletes channel posts older than 48 hours gets no error, but these posts stay
-	ReplyToDeleted    bool         `json:"reply_to_deleted"`              // a message that replies to a deleted one is sent without the reply; false = it is refused
 	WithholdUpdates   bool         `json:"withhold_updates"`              // the server pushes no updates to bots, which can still ask for missed messages by getDifference
 	APIHash           string       `json:"api_hash,omitempty"`            // the only API hash that the server accepts; "" = it accepts each one
 	AnnounceDeletes   bool         `json:"announce_deletes,omitempty"`    // bots get an update for each deletion in the channel; false = only for some
-	PartLife          jsonDuration `json:"part_life,omitempty"`           // how long an uploaded part is kept; 0 = uploadLife
 	ConvertGIFs       bool         `json:"convert_gifs,omitempty"`        // an uploaded GIF becomes an MP4 also with the flag force_file
 	SendTime          jsonDuration `json:"send_time,omitempty"`           // how long a call that sends a file runs before its message exists
 	TmpSessions       int          `json:"tmp_sessions,omitempty"`        // how many main sessions an auth key may have; 0 = clients are not told, which means 1
@@ -38,22 +30,16 @@ func defaultSettings() settings {
 		ReferenceTTL:      jsonDuration(time.Hour),
 		RandomIDDuplicate: "repeat",
 		AckAfter:          jsonDuration(300 * time.Millisecond),
-		QueryLife:         jsonDuration(30 * time.Second),
 		DifferenceSlice:   100,
-		ExportToOwnDC:     "error",
 	}
 }
 
 func (s settings) check() error {
 	switch {
-	case s.ReferenceTTL <= 0 || s.AckAfter <= 0 || s.QueryLife <= 0:
-		return invalid("the settings reference_ttl, ack_after and query_life must be positive durations")
+	case s.ReferenceTTL <= 0 || s.AckAfter <= 0:
+		return invalid("the settings reference_ttl and ack_after must be positive durations")
 	case s.RandomIDDuplicate != "error" && s.RandomIDDuplicate != "repeat":
 		return invalid("the setting random_id_duplicate must be error or repeat, not %q", s.RandomIDDuplicate)
-	case s.ExportToOwnDC != "error" && s.ExportToOwnDC != "allow":
-		return invalid("the setting export_to_own_dc must be error or allow, not %q", s.ExportToOwnDC)
-	case s.PartLife < 0:
-		return invalid("the setting part_life must be a positive duration")
 	case s.SendTime < 0 || s.TmpSessions < 0:
 		return invalid("the settings send_time and tmp_sessions must not be negative")
 	case s.ChannelReach < 0:
@@ -63,8 +49,6 @@ func (s settings) check() error {
 	}
 	return nil
 }
-
-func (s settings) partLife() time.Duration { return cmp.Or(time.Duration(s.PartLife), uploadLife) }
 
 func (w *world) settings() settings { return w.db.settings.rows[""] }
 

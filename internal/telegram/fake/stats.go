@@ -1,7 +1,6 @@
 package fake
 
 import (
-	"math"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -20,7 +19,6 @@ type stats struct {
 	mu       sync.Mutex
 	since    time.Time
 	accounts map[int64]*accountStats
-	layers   map[int]int64 // for each API layer that the server does not support, the number of RPC calls in it
 }
 
 // counter has the counts that GET /stats shows both in total and for each account.
@@ -41,18 +39,13 @@ type accountStats struct {
 
 // methodStats has the counts of one account's calls of one RPC method. stats.mu guards it.
 type methodStats struct {
-	calls, ok, bytes      int64
-	errors                map[string]int64
-	inFlight, inFlightMax int64
-	// durations is a histogram of how long the calls took. Bucket i counts the calls that took up
-	// to 1.1^i µs and longer than those of bucket i−1. The last bucket also counts all longer
-	// calls.
-	durations [200]int64
-	longest   time.Duration
+	calls, ok, bytes int64
+	errors           map[string]int64
+	inFlight         int64
 }
 
 func newStats(now func() time.Time) *stats {
-	return &stats{now: now, accounts: map[int64]*accountStats{}, layers: map[int]int64{}}
+	return &stats{now: now, accounts: map[int64]*accountStats{}}
 }
 
 // open counts a new open connection.
@@ -141,13 +134,6 @@ func (st *stats) add(account int64, count func(*counter)) {
 	count(&st.account(account).counter)
 }
 
-func (st *stats) duplicated(account int64) {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	st.keysDuplicated.Add(1)
-	st.account(account).keysDuplicated.Add(1)
-}
-
 // connClosed stops counting a connection as open.
 func (st *stats) connClosed(c *conn) {
 	st.mu.Lock()
@@ -157,20 +143,6 @@ func (st *stats) connClosed(c *conn) {
 	if a := c.account.Load(); a != nil {
 		a.connections.Add(-1)
 	}
-}
-
-func (st *stats) loggedIn(account int64) {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	st.logins.Add(1)
-	st.account(account).logins.Add(1)
-}
-
-// unknownLayer counts an RPC call in an API layer that the server does not support.
-func (st *stats) unknownLayer(layer int) {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	st.layers[layer]++
 }
 
 // runningCall is an RPC call that is counted in the statistics and has not finished yet.
@@ -201,7 +173,6 @@ func (r *runningCall) count(account int64) {
 	r.m = m
 	m.calls++
 	m.inFlight++
-	m.inFlightMax = max(m.inFlightMax, m.inFlight)
 }
 
 // charge counts the running RPC call for the given account instead of the one for which it was
@@ -222,13 +193,11 @@ func (r *runningCall) charge(account int64) {
 
 // end counts an RPC call as finished. e is the error that the client got, or nil. heard is false if
 // a fault suppressed the response.
-func (r *runningCall) end(e *tgerr.Error, heard bool, bytes int64, took time.Duration) {
+func (r *runningCall) end(e *tgerr.Error, heard bool, bytes int64) {
 	r.st.mu.Lock()
 	defer r.st.mu.Unlock()
 	m := r.m
 	m.inFlight--
-	m.durations[bucket(took)]++
-	m.longest = max(m.longest, took)
 	if e == nil {
 		if heard {
 			m.ok++
@@ -247,31 +216,6 @@ func (r *runningCall) end(e *tgerr.Error, heard bool, bytes int64, took time.Dur
 	}
 }
 
-// bucket returns the index in methodStats.durations at which a call of this duration is counted.
-func bucket(d time.Duration) int {
-	us := float64(d) / float64(time.Microsecond)
-	return min(max(int(math.Ceil(math.Log(max(us, 1))/math.Log(1.1))), 0), 199)
-}
-
-// percentile returns the duration in milliseconds that the fraction q of the calls did not exceed.
-// The result can be up to 10 % too high, and for calls of more than about 3 minutes it can be too
-// low.
-func (m *methodStats) percentile(q float64) float64 {
-	var all, sum int64
-	for _, n := range m.durations {
-		all += n
-	}
-	for i, n := range m.durations {
-		if sum += n; n > 0 && float64(sum) >= q*float64(all) {
-			return round3(min(math.Pow(1.1, float64(i))/1000, millis(m.longest)))
-		}
-	}
-	return 0
-}
-
-func millis(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
-func round3(f float64) float64       { return math.Round(f*1000) / 1000 }
-
 // reset starts all counts again from zero. Only open connections and running RPC calls stay
 // counted.
 func (st *stats) reset() {
@@ -279,7 +223,6 @@ func (st *stats) reset() {
 	defer st.mu.Unlock()
 	st.since = st.now()
 	st.clear()
-	clear(st.layers)
 	for _, a := range st.accounts {
 		a.clear()
 		for name, m := range a.methods {
@@ -287,7 +230,7 @@ func (st *stats) reset() {
 				delete(a.methods, name)
 				continue
 			}
-			*m = methodStats{errors: map[string]int64{}, calls: m.inFlight, inFlight: m.inFlight, inFlightMax: m.inFlight}
+			*m = methodStats{errors: map[string]int64{}, calls: m.inFlight, inFlight: m.inFlight}
 		}
 	}
 }

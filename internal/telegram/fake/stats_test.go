@@ -86,58 +86,52 @@ func TestStats(t *testing.T) {
 	if d := cmp.Diff(countView{Connections: 1, ConnectionsMax: 2, Exchanges: 1, Logins: 1, Migrations: 1, ReferenceErrors: 1}, v.Totals); d != "" {
 		t.Errorf("wrong total statistics (-want +got):\n%s", d)
 	}
-	timeless := func(m methodView) methodView { m.MS = timesView{}; return m }
-	want := methodView{Calls: 4, OK: 2, Bytes: 8192, Errors: map[string]int64{"FILE_MIGRATE": 1, "FILE_REFERENCE_EMPTY": 1}, InFlightMax: 1}
-	if d := cmp.Diff(want, timeless(bot.Methods["upload.getFile"])); d != "" {
+	want := methodView{Calls: 4, OK: 2, Bytes: 8192, Errors: map[string]int64{"FILE_MIGRATE": 1, "FILE_REFERENCE_EMPTY": 1}}
+	if d := cmp.Diff(want, bot.Methods["upload.getFile"]); d != "" {
 		t.Errorf("wrong statistics of upload.getFile (-want +got):\n%s", d)
 	}
-	want = methodView{Calls: 1, Errors: map[string]int64{"AUTH_KEY_UNREGISTERED": 1}, InFlightMax: 1}
-	if d := cmp.Diff(want, timeless(v.Accounts[0].Methods["updates.getState"])); d != "" {
+	want = methodView{Calls: 1, Errors: map[string]int64{"AUTH_KEY_UNREGISTERED": 1}}
+	if d := cmp.Diff(want, v.Accounts[0].Methods["updates.getState"]); d != "" {
 		t.Errorf("wrong statistics of updates.getState (-want +got):\n%s", d)
 	}
 	if n := v.Accounts[0].Methods["auth.importBotAuthorization"]; n.Calls != 1 || n.OK != 1 {
 		t.Errorf("the statistics of auth.importBotAuthorization are %+v, want 1 successful call", n)
 	}
-	if v.Process.RSS < 1<<20 || v.Process.CPUSeconds <= 0 {
-		t.Errorf("the statistics of the server's process are %+v, want its memory and CPU time", v.Process)
+	if v.Process.CPUSeconds <= 0 {
+		t.Errorf("the statistics of the server's process are %+v, want its CPU time", v.Process)
 	}
 }
 
-// TestDurationsAndRunningCalls: the durations in the statistics are accurate to 10 %. The
-// statistics also contain the largest number of simultaneous calls. After a reset they still count
-// the calls that are running.
-func TestDurationsAndRunningCalls(t *testing.T) {
+// TestRunningCalls: after a reset the statistics still count the calls that are running.
+func TestRunningCalls(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	st := newStats(func() time.Time { return now })
-	for i := range 100 {
-		st.begin(1, "m").end(nil, true, 10, time.Duration(i+1)*time.Millisecond)
+	for range 100 {
+		st.begin(1, "m").end(nil, true, 10)
 	}
 	m := st.view().Accounts[1].Methods["m"]
-	if m.MS.P50 < 50 || m.MS.P50 > 55 || m.MS.P95 < 95 || m.MS.P95 > 100 || m.MS.Max != 100 {
-		t.Errorf("the durations of 100 calls of 1 to 100 ms are %+v, want about 50, 95 and 100 ms", m.MS)
-	}
-	if m.Calls != 100 || m.OK != 100 || m.Bytes != 1000 || m.InFlightMax != 1 {
-		t.Errorf("the statistics after 100 calls one after another are %+v, want 100 successful calls with 1000 bytes, and only one call at a time", m)
+	if m.Calls != 100 || m.OK != 100 || m.Bytes != 1000 {
+		t.Errorf("the statistics after 100 calls one after another are %+v, want 100 successful calls with 1000 bytes", m)
 	}
 	var running []*runningCall
 	for range 3 {
 		running = append(running, st.begin(1, "m"))
 	}
-	running[0].end(nil, true, 0, time.Millisecond)
-	if m = st.view().Accounts[1].Methods["m"]; m.InFlightMax != 3 || m.Calls != 103 || m.OK != 101 {
+	running[0].end(nil, true, 0)
+	if m = st.view().Accounts[1].Methods["m"]; m.Calls != 103 || m.OK != 101 {
 		t.Errorf(
-			"the statistics after three more simultaneous calls, two of which are still running, are %+v, want 103 calls, 101 of them successful, and up to 3 calls at a time",
+			"the statistics after three more simultaneous calls, two of which are still running, are %+v, want 103 calls, 101 of them successful",
 			m)
 	}
 	now = now.Add(time.Minute)
 	st.reset()
-	if v := st.view(); !v.Since.Equal(now) || v.Accounts[1].Methods["m"].Calls != 2 || v.Accounts[1].Methods["m"].InFlightMax != 2 {
+	if v := st.view(); !v.Since.Equal(now) || v.Accounts[1].Methods["m"].Calls != 2 {
 		t.Errorf("the statistics after a reset are %+v, want only the two running calls", v)
 	}
-	running[1].end(tgerr.New(420, "FLOOD_WAIT_7"), true, 0, time.Second)
-	running[2].end(nil, false, 0, time.Second)
+	running[1].end(tgerr.New(420, "FLOOD_WAIT_7"), true, 0)
+	running[2].end(nil, false, 0)
 	m = st.view().Accounts[1].Methods["m"]
-	if m.Calls != 2 || m.OK != 0 || len(m.Errors) != 1 || m.Errors["FLOOD_WAIT"] != 1 || m.MS != (timesView{1000, 1000, 1000}) {
+	if m.Calls != 2 || m.OK != 0 || len(m.Errors) != 1 || m.Errors["FLOOD_WAIT"] != 1 {
 		t.Errorf("after the running calls have ended, the statistics are %+v, want 2 calls, one of them with FLOOD_WAIT", m)
 	}
 	st.reset()
@@ -243,9 +237,9 @@ func TestCallsShow(t *testing.T) {
 	offset := int64(8192)
 	date := jsonTime{clock.now()}
 	want := []callEntry{
-		{Seq: 2, Date: date, Method: "upload.getFile", Account: mainBot, DC: 2, Place: 1, Connection: 1, Result: "ok", Bytes: 10_000 - 8192,
+		{Seq: 2, Date: date, Method: "upload.getFile", Account: mainBot, DC: 2, Connection: 1, Result: "ok", Bytes: 10_000 - 8192,
 			Args: &callArgs{Document: file.Location.(*tg.InputDocumentFileLocation).ID, Channel: channelID, Offset: &offset, Limit: 4096}},
-		{Seq: 3, Date: date, Method: "messages.forwardMessages", Account: mainBot, DC: 2, Place: 1, Connection: 1, Result: "ok",
+		{Seq: 3, Date: date, Method: "messages.forwardMessages", Account: mainBot, DC: 2, Connection: 1, Result: "ok",
 			Args: &callArgs{Channel: channelID, IDs: []int{1}, RandomIDs: []string{"-5"}}},
 	}
 	for i := range list {

@@ -1,9 +1,7 @@
 package fake
 
 import (
-	"fmt"
 	"maps"
-	"os"
 
 	"github.com/teleplay/teleplay/internal/config/system"
 )
@@ -16,7 +14,6 @@ type statsView struct {
 	Since    jsonTime              `json:"since"`
 	Totals   countView             `json:"totals"`
 	Accounts map[int64]accountView `json:"accounts"`
-	Layers   map[int]int64         `json:"layers"` // for each API layer that the server does not support, the number of RPC calls in it
 	Process  processView           `json:"process"`
 }
 
@@ -42,18 +39,10 @@ type accountView struct {
 }
 
 type methodView struct {
-	Calls       int64            `json:"calls"`
-	OK          int64            `json:"ok"`
-	Bytes       int64            `json:"bytes"`
-	Errors      map[string]int64 `json:"errors"`
-	InFlightMax int64            `json:"in_flight_max"`
-	MS          timesView        `json:"ms"`
-}
-
-type timesView struct {
-	P50 float64 `json:"p50"`
-	P95 float64 `json:"p95"`
-	Max float64 `json:"max"`
+	Calls  int64            `json:"calls"`
+	OK     int64            `json:"ok"`
+	Bytes  int64            `json:"bytes"`
+	Errors map[string]int64 `json:"errors"`
 }
 
 func (c *counter) view() countView {
@@ -78,39 +67,18 @@ func (c *counter) view() countView {
 func (st *stats) view() statsView {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	v := statsView{Since: jsonTime{st.since}, Totals: st.counter.view(), Accounts: map[int64]accountView{}, Layers: maps.Clone(st.layers)}
+	v := statsView{Since: jsonTime{st.since}, Totals: st.counter.view(), Accounts: map[int64]accountView{}}
 	for id, a := range st.accounts {
 		av := accountView{countView: a.counter.view(), Methods: map[string]methodView{}}
 		for name, m := range a.methods {
-			av.Methods[name] = methodView{
-				Calls: m.calls, OK: m.ok, Bytes: m.bytes, Errors: maps.Clone(m.errors), InFlightMax: m.inFlightMax,
-				MS: timesView{P50: m.percentile(.5), P95: m.percentile(.95), Max: round3(millis(m.longest))},
-			}
+			av.Methods[name] = methodView{Calls: m.calls, OK: m.ok, Bytes: m.bytes, Errors: maps.Clone(m.errors)}
 		}
 		v.Accounts[id] = av
 	}
-	v.Process = process()
+	v.Process.CPUSeconds = system.CPUTime().Seconds()
 	return v
 }
 
 type processView struct {
 	CPUSeconds float64 `json:"cpu_seconds"`
-	RSS        int64   `json:"rss"`
-}
-
-func process() processView {
-	return processView{CPUSeconds: round3(system.CPUTime().Seconds()), RSS: resident()}
-}
-
-// resident returns how much memory this process uses in bytes, or 0 if the system has no /proc.
-func resident() int64 {
-	b, err := os.ReadFile("/proc/self/statm")
-	if err != nil {
-		return 0
-	}
-	var size, pages int64
-	if _, err := fmt.Sscan(string(b), &size, &pages); err != nil {
-		return 0
-	}
-	return pages * int64(os.Getpagesize())
 }

@@ -98,9 +98,6 @@ func (w *world) tlMedia(viewer, boxID int64, d document) tg.MessageMediaClass {
 	}
 	t := &tg.MessageMediaDocument{Video: d.Kind == "video" || d.Kind == "video_note", Round: d.Kind == "video_note", Voice: d.Kind == "voice"}
 	t.SetDocument(w.tlDocument(viewer, boxID, d))
-	if alt := w.tlAlternatives(viewer, boxID, d); len(alt) > 0 {
-		t.SetAltDocuments(alt)
-	}
 	return t
 }
 

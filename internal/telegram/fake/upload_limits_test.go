@@ -18,7 +18,6 @@ func TestEachPartHasItsOwnAge(t *testing.T) {
 	synthesize(5, 0, want)
 	for _, data := range []string{"", t.TempDir()} {
 		b := newTestWorld(t, Options{Data: data})
-		must(b.changeSettings([]byte(`{"part_life":"10m"}`)))(t)
 		save := func(n int) {
 			must(do[*tg.BoolTrue](b, mainBot, 2,
 				&tg.UploadSaveBigFilePartRequest{FileID: 1, FilePart: n, FileTotalParts: parts, Bytes: want[n*maxPart:][:maxPart]}))(t)
@@ -28,13 +27,13 @@ func TestEachPartHasItsOwnAge(t *testing.T) {
 				Media: &tg.InputMediaUploadedDocument{File: &tg.InputFileBig{ID: 1, Parts: parts}, MimeType: "a/b"}})
 		}
 		save(3)
-		b.now = b.now.Add(6 * time.Minute)
+		b.now = b.now.Add(uploadLife * 6 / 10)
 		for n := range parts {
 			if n != 3 {
 				save(n)
 			}
 		}
-		b.now = b.now.Add(6 * time.Minute)
+		b.now = b.now.Add(uploadLife * 6 / 10)
 		must(b.world.expirePart(httptest.NewRequest("POST", "/", strings.NewReader(`{"part":7}`))))(t)
 		_, err := join()
 		refused(t, err, 400, "FILE_PART_3_MISSING")

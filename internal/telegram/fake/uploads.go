@@ -21,7 +21,7 @@ const (
 	maxPart    = 512 << 10 // maximum size in bytes of one part of an uploaded file
 	maxParts   = 4000
 	maxSmall   = 10 << 20  // maximum size in bytes of a file that is uploaded by upload.saveFilePart
-	uploadLife = time.Hour // default for how long each unused part of an uploaded file is kept
+	uploadLife = time.Hour // how long each unused part of an uploaded file is kept
 )
 
 // uploadKey identifies a file that a bot is uploading to a DC. Files from saveFilePart and from
@@ -57,7 +57,7 @@ func (w *world) savePart(k uploadKey, n, total int, b []byte) (bin.Encoder, erro
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for old, u := range w.uploads {
-		if w.now().Sub(u.last) > w.settings().partLife() {
+		if w.now().Sub(u.last) > uploadLife {
 			w.dropUpload(old)
 		}
 	}
@@ -104,7 +104,7 @@ func (w *world) completeUpload(c *call, in tg.InputFileClass) (completeUpload, e
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	u, oldest := w.uploads[p.key], w.now().Add(-w.settings().partLife())
+	u, oldest := w.uploads[p.key], w.now().Add(-uploadLife)
 	for n := range count {
 		if u == nil || u.parts[n].size == 0 || u.parts[n].saved.Before(oldest) {
 			return p, refuse(400, fmt.Sprintf("FILE_PART_%d_MISSING", n))

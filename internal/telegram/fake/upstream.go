@@ -167,7 +167,6 @@ func (u *upstream) readArrived(b []byte) (int, error) {
 	for {
 		u.mu.Lock()
 		var wait <-chan time.Time
-		var timer *time.Timer
 		if len(u.inFlight) > 0 {
 			first := &u.inFlight[0]
 			d := time.Until(first.at)
@@ -188,21 +187,14 @@ func (u *upstream) readArrived(b []byte) (int, error) {
 				}
 				continue
 			}
-			timer = time.NewTimer(d)
-			wait = timer.C
+			wait = time.After(d)
 		}
 		u.mu.Unlock()
 		select {
 		case <-wait:
 		case <-u.news:
 		case <-u.c.done:
-			if timer != nil {
-				timer.Stop()
-			}
 			return 0, net.ErrClosed
-		}
-		if timer != nil {
-			timer.Stop()
 		}
 	}
 }

@@ -141,9 +141,11 @@ func FuzzQuery(f *testing.F) {
 		{ID: id - 8, SeqNo: 1, Bytes: 4, Body: encoded(nearest)}, {ID: id - 4, SeqNo: 3, Bytes: 4, Body: encoded(nearest)},
 	}})), false, false)
 	f.Fuzz(func(t *testing.T, body []byte, odd, old bool) {
-		if err := w.reset(); err != nil {
-			t.Fatal(err)
-		}
+		w.clear()
+		clear(w.callbackQueries)
+		clear(w.exports)
+		w.dropUploads()
+		w.populate()
 		furnish()
 		k, err := s.keyring.newLoggedIn(2, mainBot)
 		if err != nil {
@@ -156,7 +158,7 @@ func FuzzQuery(f *testing.F) {
 		if odd {
 			m.SeqNo = 1
 		}
-		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2, Place: 1})
+		c := s.newConn(scriptedConn{bytes.NewReader(nil)}, dcEndpoint{DC: 2})
 		defer c.cleanUp()
 		_ = k.session(m.SessionID, s).receive(context.Background(), c, len(body), m)
 		s.wg.Wait()
@@ -193,7 +195,7 @@ func FuzzConnection(f *testing.F) {
 	f.Add(full.Bytes())
 	f.Add(bytes.Repeat([]byte("obfuscated"), 7))
 	f.Fuzz(func(t *testing.T, sent []byte) {
-		s.newConn(scriptedConn{bytes.NewReader(sent)}, dcEndpoint{DC: 2, Place: 1}).serve(context.Background())
+		s.newConn(scriptedConn{bytes.NewReader(sent)}, dcEndpoint{DC: 2}).serve(context.Background())
 		s.wg.Wait()
 		log.none(t)
 		if n := s.stats.exchanges.Load(); n != 0 {

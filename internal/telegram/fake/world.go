@@ -1,13 +1,11 @@
 package fake
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"log/slog"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -97,8 +95,9 @@ type queuedUpdate struct {
 }
 
 func newWorld(o Options, s *Server) *world {
+	o = o.withDefaults()
 	w := &world{
-		seed: max(o.Seed, 1), dcs: o.DCs, initialBots: o.Bots, initialUsers: o.Users, dataDir: o.Data, log: o.Log, now: o.Now,
+		seed: o.Seed, dcs: o.DCs, initialBots: o.Bots, initialUsers: o.Users, dataDir: o.Data, log: o.Log, now: o.Now,
 		push:            func(int64, int64, tg.UpdatesClass) {},
 		revokeLogins:    func(int64) {},
 		addresses:       func() []tg.DCOption { return nil },
@@ -113,17 +112,8 @@ func newWorld(o Options, s *Server) *world {
 	if w.ttl != 0 {
 		w.initialSettings.ReferenceTTL = jsonDuration(w.ttl)
 	}
-	if len(w.dcs) == 0 {
-		w.dcs = []int{2, 4}
-	}
 	if w.dataDir != "" {
 		w.blobs.dir = filepath.Join(w.dataDir, "blobs")
-	}
-	w.initialBots = cmp.Or(w.initialBots, 4)
-	w.initialUsers = cmp.Or(w.initialUsers, 1)
-	w.log = cmp.Or(w.log, slog.New(slog.DiscardHandler))
-	if w.now == nil {
-		w.now = time.Now
 	}
 	if s != nil {
 		w.push, w.revokeLogins, w.addresses = s.push, s.revokeLogins, s.addresses
@@ -153,7 +143,7 @@ func newWorld(o Options, s *Server) *world {
 	return w
 }
 
-// populate fills the empty tables of a new or a reset server with settings, the storage channel,
+// populate fills the empty tables of a new server with settings, the storage channel,
 // users and bots.
 func (w *world) populate() {
 	w.db.counters.put("seed", int64(w.seed))
@@ -246,39 +236,6 @@ func (w *world) close() error {
 	err := errors.Join(w.journal.close(), w.lock.Close())
 	w.lock = nil
 	return err
-}
-
-// reset restores the users, bots and settings that a new server would have, and deletes all
-// messages and files. The ids and the pts of new messages continue from the old ones, and files get
-// new ids. A client that asks for the difference from an older pts gets "too long". Bots that no
-// longer exist lose their logins.
-func (w *world) reset() error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	boxes, bots := maps.Clone(w.db.boxes.rows), w.sortedBots()
-	resets, channels := w.db.counters.rows["reset"]+1, w.db.counters.rows["channel"]
-	w.clear()
-	clear(w.callbackQueries)
-	clear(w.exports)
-	w.dropUploads()
-	w.populate()
-	w.db.counters.put("reset", resets)
-	w.db.counters.put("channel", channels) // a new channel never gets the id of a deleted one
-	for id, now := range w.db.boxes.rows {
-		now.Last, now.PTS = boxes[id].Last, max(boxes[id].PTS, now.PTS)+1
-		now.Floor, now.QTS = now.PTS, boxes[id].QTS
-		w.db.boxes.put(id, now)
-	}
-	for _, b := range bots {
-		if _, there := w.db.bots.rows[b.ID]; !there {
-			w.revokeLogins(b.ID)
-		}
-	}
-	w.signal()
-	if w.journal.file == nil {
-		return nil
-	}
-	return w.journal.rewrite(filepath.Join(w.dataDir, "world.jsonl"))
 }
 
 // changeOption says whether the bots get updates for a change. Without an option they do.
