@@ -118,6 +118,9 @@ func newHints(srv *apitest.Server, path string) schemaHints {
 		for _, to := range []any{"none", "automatic", map[string]any{"kind": "film", "title": "Regrouped"}} {
 			known["body"] = append(known["body"], map[string]any{"file_ids": []any{video}, "to": to})
 		}
+	case path == "/api/files/{id}/subtitles":
+		known["file"] = []any{srv.Add(srv.Ada, teleplay.File{Name: "Boat.mkv", Kind: teleplay.Video}).ID}
+		known["language"], known[""] = []any{"de"}, []any{oneCue("Hallo")} // a body has no name
 	case path == "/api/auth/profile":
 		known["body"] = []any{map[string]any{"profile_id": nil}}
 	case path == "/api/auth/lock":
@@ -230,6 +233,9 @@ func (h schemaHints) addTo(doc map[string]any, name string, v any) any {
 		}
 		if h.path == "/api/archive" && name == "folder_ids" && v["format"] == "int32" { // only one parameter at a time gets a known value
 			return map[string]any{"enum": h.known["folder"]}
+		}
+		if h.path == "/api/files/{id}/subtitles" && name == "name" && v["type"] != nil { // all four values must fit
+			return map[string]any{"enum": []any{"Boat.de.srt"}}
 		}
 		known := h.known[name]
 		if v["format"] == "int32" {
