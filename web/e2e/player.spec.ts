@@ -144,6 +144,7 @@ test('a remote control reaches and presses every control of a film', async () =>
   await moved(5)
 
   await press('ArrowRight')
+  await press('ArrowRight', 'Subtitles') // the film has none, but its owner can add some
   await press('ArrowRight', 'Speed, now 1×')
   await press('Enter', '1×')
   await press('Backspace', 'Speed, now 1×')
